@@ -78,6 +78,10 @@ tags:
   - {name: shows, description: Dated performances with seats or general admission}
   - {name: orders, description: Reservations and purchases of the signed-in user}
   - {name: payments, description: Paying for a reservation}
+  - {name: codes, description: "Discounts, hidden categories and presales"}
+  - {name: box office, description: "Sales at the counter, moves and the cash report"}
+  - {name: invoices, description: "Invoices, credit notes and the tax report"}
+  - {name: audience, description: "The search for orders, and messages to holders"}
   - {name: admission, description: "Ticket codes, check-in, transfer and resale"}
   - {name: events, description: The event feed}
   - {name: subscriptions, description: "Events for services, delivered until they are acknowledged"}
@@ -379,7 +383,8 @@ paths:
       tags: [orders]
       operationId: printOrder
       summary: The caller's valid tickets of an order.
-      security: [{session: []}, {bearer: []}]
+      description: The box office can also print the orders that it has sold.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
       responses:
@@ -390,6 +395,7 @@ paths:
               schema: {type: string, contentMediaType: application/pdf}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -1019,6 +1025,7 @@ paths:
                 ticketId: {$ref: '#/components/schemas/Id'}
                 ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
                 showId: {$ref: '#/components/schemas/Id'}
+                code: {type: string, description: 'A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales.'}
                 items:
                   type: array
                   items:
@@ -1394,7 +1401,8 @@ paths:
       summary: Refund a paid order, or give free tickets back.
       description: |
         For the seller and the operator. A ticket is refunded at most once. The order stays
-        `complete`.
+        `complete`. For a sale of the box office, it records money that was paid back at the counter,
+        and the role `box_office` may do that too.
 
         With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
         been paid out, the money is first taken back from the seller. If that fails, a seller's refund
@@ -2308,6 +2316,7 @@ paths:
         that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
         A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
         say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
+        A refunded sale keeps its line. docs/audience.md lists the columns.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
@@ -3237,6 +3246,549 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/codes:
+    get:
+      tags: [codes]
+      operationId: listCodes
+      summary: The seller's codes.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Code'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [codes]
+      operationId: createCode
+      summary: Make a code for a discount, a hidden category or a presale.
+      description: >-
+        409 `code_exists`: the seller has this code with other terms.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CodeForm'}
+      responses:
+        '201':
+          description: The code.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Code'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/codes/{id}:
+    get:
+      tags: [codes]
+      operationId: getCode
+      summary: One code.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The code.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Code'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [codes]
+      operationId: editCode
+      summary: Change a code, or switch it off.
+      description: >-
+        Absent fields keep their values. Orders that have used the code keep their prices.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CodeForm'}
+      responses:
+        '200':
+          description: The code.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Code'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/code:
+    post:
+      tags: [codes]
+      operationId: tryCode
+      summary: The show as a buyer with this code sees it.
+      description: >-
+        It changes nothing and reserves no use. A refusal is `unknown_code`, `invalid_code` or
+        `code_used_up`. Unknown codes are rate-limited.
+      security: [{}, {session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [code], properties: {code: {type: string}}}
+      responses:
+        '200':
+          description: The show, with `code`, the hidden categories that it opens, and `codePrice`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/box-office/sales:
+    post:
+      tags: [box office]
+      operationId: sellAtBoxOffice
+      summary: Sell tickets for cash or at an outside terminal, or give them away.
+      description: >-
+        The order is complete at once. It may include hidden categories and held seats, from
+        publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BoxOfficeSale'}
+      responses:
+        '201':
+          description: Sold.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/box-office/report:
+    get:
+      tags: [box office]
+      operationId: getCashReport
+      summary: The box office's takings and refunds per day, member and kind of payment.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TimeZone'}
+      responses:
+        '200':
+          description: The report.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CashReport'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/box-office/owed:
+    get:
+      tags: [box office]
+      operationId: listOwedAtBoxOffice
+      summary: Box office sales whose buyers are owed money after a cancellation.
+      description: >-
+        Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/move:
+    post:
+      tags: [box office]
+      operationId: moveBuyer
+      summary: Move a buyer to other seats of the same show.
+      description: >-
+        All moves are made, or none. The price stays, and the old codes become void. A ticket that is
+        used, resold, offered for resale or disputed is refused with 409 `seat_not_movable`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [moves], properties: {moves: {type: array, minItems: 1, maxItems: 100, items: {type: object, required: [from, to], properties: {from: {$ref: '#/components/schemas/Id'}, to: {$ref: '#/components/schemas/Id'}}}}}}
+      responses:
+        '200':
+          description: The sale with its new seats.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/contact:
+    put:
+      tags: [box office]
+      operationId: setOrderContact
+      summary: Set an order's name and billing address.
+      description: >-
+        For the buyer, or for the box office if it made the sale. It replaces all four fields.
+        `email` counts only for a sale of the box office, where a new address gets the tickets with
+        new codes. An invoice never changes, so a buyer sets the address before paying.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Contact'}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [box office]
+      operationId: eraseOrderContact
+      summary: Erase an order's name and addresses.
+      description: >-
+        Invoices keep what they say.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/invoice-details:
+    get:
+      tags: [invoices]
+      operationId: getInvoiceDetails
+      summary: What the seller's invoices say about the seller.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: The texts are empty until they have been entered.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InvoiceDetails'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [invoices]
+      operationId: setInvoiceDetails
+      summary: Enter or change them.
+      description: >-
+        Absent fields keep their values. Documents that have been issued do not change.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/InvoiceDetailsForm'}
+      responses:
+        '200':
+          description: The details.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InvoiceDetails'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/invoices:
+    get:
+      tags: [invoices]
+      operationId: listInvoices
+      summary: The invoices and credit notes of a period.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TimeZone'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page, oldest first.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Invoice'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/invoices.csv:
+    get:
+      tags: [invoices]
+      operationId: exportInvoices
+      summary: The same for a spreadsheet.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TimeZone'}
+        - {name: separator, in: query, description: 'With semicolons, amounts have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
+      responses:
+        '200':
+          description: One line for each document.
+          content:
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/tax-report:
+    get:
+      tags: [invoices]
+      operationId: getTaxReport
+      summary: The sums of a period's documents for each tax rate.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/TimeZone'}
+      responses:
+        '200':
+          description: The report.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TaxReport'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/invoices/{position}/pdf:
+    get:
+      tags: [invoices]
+      operationId: printInvoice
+      summary: An invoice or a credit note.
+      description: >-
+        For the buyer, the seller and the operator. Take the address from the document's `url`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {name: position, in: path, required: true, schema: {type: integer, minimum: 1}}
+      responses:
+        '200':
+          description: The document.
+          content:
+            application/pdf:
+              schema: {type: string, contentMediaType: application/pdf}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/orders/search:
+    post:
+      tags: [audience]
+      operationId: searchOrders
+      summary: Find the seller's orders.
+      description: >-
+        `text` is a name or e-mail address that an order has, the whole e-mail address of an account,
+        the id of an order or ticket, a ticket's code or short reference, an invoice number, or the
+        gateway's id of a payment. It changes nothing.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [text], properties: {text: {type: string, maxLength: 300}, showId: {$ref: '#/components/schemas/Id'}}}
+      responses:
+        '200':
+          description: At most 50 orders.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/messages:
+    get:
+      tags: [audience]
+      operationId: listMessages
+      summary: The messages that were sent to a show's holders.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The messages and the quota.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ShowMessages'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [audience]
+      operationId: sendMessage
+      summary: Mail a message to everybody who holds a ticket of the show.
+      description: >-
+        409 `too_many_messages`: the quota is used up.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MessageForm'}
+      responses:
+        '201':
+          description: It is recorded, and will be mailed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ShowMessages'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/messages/preview:
+    post:
+      tags: [audience]
+      operationId: previewMessage
+      summary: The mail as holders would get it, and their number.
+      description: >-
+        It changes nothing.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MessageForm'}
+      responses:
+        '200':
+          description: The preview.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MessagePreview'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/seller/sales:
@@ -4757,6 +5309,9 @@ components:
         The ID of the organisation that a member acts for. Without it, a user acts for their own, and
         an API key for the organisation that it belongs to.
       schema: {type: string}
+    From: {name: from, in: query, required: true, description: The first day., schema: {type: string, format: date}}
+    To: {name: to, in: query, required: true, description: The last day. A period has at most 366 days., schema: {type: string, format: date}}
+    TimeZone: {name: timeZone, in: query, description: "An IANA name. By default that of the invoice details, or UTC.", schema: {type: string}}
     Node:
       name: node
       in: path
@@ -5316,6 +5871,15 @@ components:
         - `too_many_unpaid_places`: The order would exceed the shop's limit on a buyer's unpaid tickets.
         - `too_many_holds`: Too many of the buyer's recent orders were not paid; see `Retry-After`.
         - `too_many_shows`: The account has reached its limit of drafts and upcoming shows.
+        - `unknown_code`: The seller has no such code for this show.
+        - `invalid_code`: A field of a code is not valid, or the code does not apply now or to these tickets.
+        - `code_used_up`: The code has no use left. An unpaid order may still return one.
+        - `code_exists`: The seller already has this code with other terms.
+        - `seat_not_movable`: The buyer cannot be moved from this seat; the message says why.
+        - `invalid_contact`: A name or address is not valid, or cannot be changed.
+        - `invalid_invoice_details`: The seller's invoice details are not valid, or are missing.
+        - `invalid_message`: The message is not valid, or cannot be sent for this show.
+        - `too_many_messages`: The show's quota of messages is used up.
         - `idempotency_key_reused`: The key was used for another request.
         - `timed_out`: The request timed out before it was processed; nothing was done.
         - `overloaded`: The service is busy; nothing was done.
@@ -5405,7 +5969,8 @@ components:
             One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
-            payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated and invitation.
+            payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
+            seats_moved and message.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -5534,6 +6099,12 @@ components:
               category: {type: string}
               price: {type: number}
               status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+        code: {type: string, description: The code that it used.}
+        discount: {type: number, description: What the code took off. Absent if nothing.}
+        bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}
+        boxOffice: {$ref: '#/components/schemas/BoxOfficePayment', description: Present if the box office sold it.}
+        taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
+        tax: {type: number, description: The part of the total that is tax.}
         offer: {type: boolean, description: Present if the waiting list placed the order.}
         showCancelled: {type: boolean}
       example:
@@ -5603,6 +6174,15 @@ components:
         show: {$ref: '#/components/schemas/ShowFacts'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         total: {type: number}
+        code: {type: string, description: The code that it used.}
+        discount: {type: number, description: What the code took off. Absent if nothing.}
+        bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}
+        boxOffice: {$ref: '#/components/schemas/BoxOfficePayment', description: Present if the box office sold it.}
+        taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
+        tax: {type: number, description: The part of the total that is tax.}
+        contact: {$ref: '#/components/schemas/Contact'}
+        invoicePending: {type: boolean, description: Present while an invoice or credit note waits for its number.}
+        invoices: {type: array, items: {$ref: '#/components/schemas/Invoice'}}
         refunded: {type: number, description: Refunds that were sent.}
         disputed: {type: number, description: Lost disputes.}
         owed: {type: number, description: "Owed to the buyer, including refunds that are requested or pending."}
@@ -5647,6 +6227,188 @@ components:
               amount: {type: number}
               reason: {type: string}
               answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
+    CodeForm:
+      type: object
+      properties:
+        code: {type: string, maxLength: 40, description: 'At least four characters. Case, accents, blanks and dashes are ignored. Without it, the shop makes one up.'}
+        showId: {type: [string, 'null'], description: 'Without this and `productionId`, it is for all shows of the seller.'}
+        productionId: {type: [string, 'null']}
+        percentOff: {type: [integer, string, 'null']}
+        amountOff: {type: [number, string, 'null'], description: Off each ticket.}
+        categories: {type: array, items: {type: string}, description: 'Where it applies. It opens the hidden ones among them. Empty means all public categories.'}
+        presale: {type: boolean, description: It can order before the sale opens.}
+        validFrom: {type: [string, 'null'], description: 'Local time such as 2027-06-14T19:30.'}
+        validUntil: {type: [string, 'null']}
+        timeZone: {type: string, description: Of these two times. By default UTC.}
+        maxUses: {type: [integer, string, 'null'], description: One order is one use. It cannot be added later.}
+        maxTickets: {type: [integer, string, 'null'], description: Per order.}
+        active: {type: boolean}
+    Code:
+      type: object
+      required: [id, code, showId, productionId, percentOff, amountOff, categories, presale, active, validFrom, validUntil, maxUses, maxTickets, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        code: {type: string}
+        showId: {type: [string, 'null']}
+        productionId: {type: [string, 'null']}
+        percentOff: {type: [integer, 'null']}
+        amountOff: {type: [number, 'null']}
+        categories: {type: array, items: {type: string}}
+        presale: {type: boolean}
+        active: {type: boolean}
+        validFrom: {type: [string, 'null'], format: date-time}
+        validUntil: {type: [string, 'null'], format: date-time}
+        maxUses: {type: [integer, 'null']}
+        maxTickets: {type: [integer, 'null']}
+        used: {type: integer, description: Orders known to be paid. Only a code with `maxUses` counts.}
+        reserved: {type: integer, description: Uses that other orders have taken and may return.}
+        createdAt: {type: string, format: date-time}
+    BoxOfficePayment: {type: string, enum: [cash, terminal, complimentary]}
+    Contact:
+      type: object
+      properties:
+        name: {type: string, maxLength: 200}
+        email: {type: string}
+        address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
+        taxId: {type: string, maxLength: 50}
+    BoxOfficeSale:
+      type: object
+      required: [payment]
+      properties:
+        showId: {$ref: '#/components/schemas/Id'}
+        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        items: {type: array, description: As in an order., items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}
+        payment: {$ref: '#/components/schemas/BoxOfficePayment'}
+        code: {type: string}
+        name: {type: string, maxLength: 200}
+        email: {type: string}
+        address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
+        taxId: {type: string, maxLength: 50}
+    CashReportLine:
+      type: object
+      required: [day, memberId, memberEmail, payment, orders, tickets, refundedTickets, sales, refunds, net]
+      properties:
+        day: {type: string, format: date}
+        memberId: {type: string, description: Who sold or refunded. For an API key it is the organisation.}
+        memberEmail: {type: string, description: May be empty.}
+        payment: {$ref: '#/components/schemas/BoxOfficePayment'}
+        orders: {type: integer}
+        tickets: {type: integer}
+        refundedTickets: {type: integer}
+        sales: {type: number}
+        refunds: {type: number}
+        net: {type: number}
+    CashReport:
+      type: object
+      required: [from, to, timeZone, currency, live, test]
+      properties:
+        from: {type: string}
+        to: {type: string}
+        timeZone: {type: string}
+        currency: {type: string}
+        live: {type: array, items: {$ref: '#/components/schemas/CashReportLine'}}
+        test: {type: array, items: {$ref: '#/components/schemas/CashReportLine'}}
+    InvoiceDetailsForm:
+      type: object
+      description: The first request needs `name` and `address`.
+      properties:
+        name: {type: string, maxLength: 200}
+        address: {type: string, maxLength: 300, description: At most six lines.}
+        taxId: {type: string, maxLength: 50}
+        prefix: {type: string, maxLength: 16, description: The start of each number.}
+        note: {type: string, maxLength: 500, description: Printed at the foot of each document.}
+        timeZone: {type: string, description: For the dates of documents and reports.}
+    InvoiceDetails:
+      type: object
+      required: [name, address, taxId, prefix, note, timeZone]
+      properties:
+        name: {type: string}
+        address: {type: string}
+        taxId: {type: string}
+        prefix: {type: string}
+        note: {type: string}
+        timeZone: {type: string}
+    Invoice:
+      type: object
+      description: The amounts of a credit note are negative.
+      required: [number, kind, orderId, issuedAt, buyerName, test, taxRate, net, tax, total, url]
+      properties:
+        number: {type: string}
+        kind: {type: string, enum: [invoice, credit_note]}
+        orderId: {$ref: '#/components/schemas/Id'}
+        issuedAt: {type: string, format: date-time}
+        corrects: {type: string, description: The number of the invoice that a credit note corrects.}
+        buyerName: {type: string, description: May be empty.}
+        test: {type: boolean}
+        taxRate: {type: number}
+        net: {type: number}
+        tax: {type: number}
+        total: {type: number}
+        url: {type: string, description: Of the PDF.}
+    TaxReportLine:
+      type: object
+      required: [taxRate, net, tax, total, invoices, creditNotes]
+      properties:
+        taxRate: {type: number}
+        net: {type: number}
+        tax: {type: number}
+        total: {type: number}
+        invoices: {type: integer}
+        creditNotes: {type: integer}
+    TaxReport:
+      type: object
+      required: [from, to, timeZone, currency, pending, live, test]
+      properties:
+        from: {type: string}
+        to: {type: string}
+        timeZone: {type: string}
+        currency: {type: string}
+        pending: {type: boolean, description: Some document waits for its number.}
+        live: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
+        test: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
+    FoundOrder:
+      type: object
+      required: [orderId, orderStatus, createdAt, title, buyer, resale]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        orderStatus: {$ref: '#/components/schemas/OrderStatus'}
+        createdAt: {type: string, format: date-time}
+        title: {type: string}
+        buyer: {type: object, required: [id, name, email], properties: {id: {type: string}, name: {type: string}, email: {type: string}}}
+        resale: {type: boolean}
+        operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
+        showId: {$ref: '#/components/schemas/Id'}
+        show: {$ref: '#/components/schemas/ShowFacts'}
+        total: {type: number}
+        tickets: {$ref: '#/components/schemas/Order/properties/tickets'}
+        code: {type: string, description: The code that it used.}
+        discount: {type: number, description: What the code took off. Absent if nothing.}
+        bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}
+        boxOffice: {$ref: '#/components/schemas/BoxOfficePayment', description: Present if the box office sold it.}
+        taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
+        tax: {type: number, description: The part of the total that is tax.}
+    MessageForm:
+      type: object
+      required: [subject, text]
+      properties:
+        subject: {type: string, maxLength: 150}
+        text: {type: string, maxLength: 2000}
+    ShowMessages:
+      type: object
+      required: [left, maxPerDay, maxPerShow, messages]
+      properties:
+        left: {type: integer, description: How many may be sent now.}
+        maxPerDay: {type: integer}
+        maxPerShow: {type: integer}
+        messages: {type: array, items: {type: object, required: [id, subject, text, sentAt], properties: {id: {type: string}, subject: {type: string}, text: {type: string}, sentAt: {type: string, format: date-time}}}}
+    MessagePreview:
+      type: object
+      required: [subject, text, recipients, unreachable]
+      properties:
+        subject: {type: string}
+        text: {type: string}
+        recipients: {type: integer}
+        unreachable: {type: integer, description: Holders without an e-mail address.}
     ShowStatus: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled]}
     ShowFacts:
       type: object
@@ -5675,6 +6437,7 @@ components:
         price: {type: [number, string], description: 'May be 0.'}
         capacity: {type: [integer, string, 'null'], description: 'Makes it general admission.'}
         sharesWith: {type: string, description: 'The category whose places it sells.'}
+        hidden: {type: boolean, description: 'Only the box office and buyers with a code for it can order it. If an edit leaves it out, it stays.'}
         formerName: {type: string, description: 'In an edit, the name that the category has had so far.'}
     ShowForm:
       type: object
@@ -5694,6 +6457,10 @@ components:
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
+        taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
+        bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
+        feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
         categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
     ShowCategory:
       type: object
@@ -5701,6 +6468,10 @@ components:
       properties:
         name: {type: string}
         price: {type: number}
+        totalPrice: {type: number, description: 'What one ticket costs with fee and tax. Show this to buyers.'}
+        codePrice: {type: number, description: 'The same with the code. Present in the answer to a code that applies to it.'}
+        hidden: {type: boolean, description: 'Present if hidden. Only members and buyers with a code see it, after the others.'}
+        index: {type: integer, description: 'Its number in the plan and in the form. Present if that is not its position in this list.'}
         capacity: {type: integer}
         sharesWith: {type: string}
         seats: {type: integer, description: 'Absent for general admission.'}
@@ -5744,6 +6515,11 @@ components:
         productionId: {$ref: '#/components/schemas/Id'}
         planTag: {type: string, description: 'Changes whenever the plan does. Absent without seats.'}
         seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}, description: 'Absent if no seat is marked, and in lists.'}
+        taxRate: {type: [number, 'null']}
+        taxIncluded: {type: boolean}
+        bookingFee: {type: number}
+        feeIncluded: {type: boolean}
+        code: {type: object, description: 'Only in the answer to a code.', required: [code, presale, maxTickets], properties: {code: {type: string}, presale: {type: boolean}, maxTickets: {type: [integer, 'null']}}}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
     SeatKind: {type: string, enum: [ordinary, wheelchair, companion, unsold]}
     SeatKindRun:
@@ -5780,6 +6556,10 @@ components:
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
+        taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
+        bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
+        feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
         categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
     ProductionStatus: {type: string, enum: [draft, published, stopped, cancelled], description: What was last asked for all dates.}
     ProductionSummary:
@@ -5802,7 +6582,7 @@ components:
         startsAt: {type: string}
         startsAtUtc: {type: string}
         soldOut: {type: boolean}
-        lowestPrice: {type: number, description: Of the categories that have places.}
+        lowestPrice: {type: number, description: 'With fee and tax, of the public categories that have places.'}
         pending: {type: boolean, description: For members. It has yet to follow the latest change.}
         problem: {type: string, description: For members. Why a change for all dates does not apply to it.}
     Production:
@@ -5831,6 +6611,10 @@ components:
         seats: {type: integer}
         capacity: {type: integer}
         planTag: {type: string, description: 'Changes whenever the plan does. Absent without seats.'}
+        taxRate: {type: [number, 'null']}
+        taxIncluded: {type: boolean}
+        bookingFee: {type: number}
+        feeIncluded: {type: boolean}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
         dates: {type: array, items: {$ref: '#/components/schemas/ProductionDate'}, description: By their start.}
     Role: {type: string, enum: [owner, manager, editor, box_office, door]}
@@ -5893,6 +6677,8 @@ components:
         seat: {type: string}
         category: {type: string}
         price: {type: number}
+        totalPrice: {type: number, description: With fee and tax.}
+        hidden: {type: boolean, description: Present if its category is hidden.}
         nextToPrevious: {type: boolean}
         available: {type: boolean}
         kind: {$ref: '#/components/schemas/SeatKind', description: 'Absent for an ordinary seat.'}
@@ -6083,6 +6869,7 @@ components:
         covered: {type: number, description: "Received from resales to cover chargebacks, less what was withheld for that purpose."}
         net: {type: number}
         paid: {type: number, description: "Transfers, less their reversals."}
+        boxOffice: {type: number, description: 'What the box office took, less its refunds. The seller has this money, so it is not part of `net`.'}
         closing: {$ref: '#/components/schemas/PayeeBalance', description: The balance at the end of the month.}
     Statements:
       type: object
@@ -6097,7 +6884,8 @@ components:
       type: string
       description: The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
       enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
-             receivable, takings, commission, cover, gateway_costs]
+             receivable, takings, commission, cover, gateway_costs, counter_sales, counter_refunds, counter_owed,
+             counter_takings]
     Posting:
       type: object
       required: [account, amount, amountMinor]
@@ -6369,7 +7157,7 @@ components:
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
                  transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
                  deadline_moved, show_changed, resale_undone, books_changed, payment_adopted,
-                 ticket_reinstated]
+                 ticket_reinstated, seats_moved, message_sent, contact_set, contact_erased, document_issued]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string

@@ -200,7 +200,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The caller's valid tickets of an order. */
+        /**
+         * The caller's valid tickets of an order.
+         * @description The box office can also print the orders that it has sold.
+         */
         get: operations["printOrder"];
         put?: never;
         post?: never;
@@ -769,7 +772,8 @@ export interface paths {
         /**
          * Refund a paid order, or give free tickets back.
          * @description For the seller and the operator. A ticket is refunded at most once. The order stays
-         *     `complete`.
+         *     `complete`. For a sale of the box office, it records money that was paid back at the counter,
+         *     and the role `box_office` may do that too.
          *
          *     With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
          *     been paid out, the money is first taken back from the seller. If that fails, a seller's refund
@@ -1319,6 +1323,7 @@ export interface paths {
          *     that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
          *     A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
          *     say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
+         *     A refunded sale keeps its line. docs/audience.md lists the columns.
          */
         get: operations["exportShowSales"];
         put?: never;
@@ -1954,6 +1959,322 @@ export interface paths {
          * @description `startsAt` is required, and the other times move with it. Any field but `categories` can be given. After a 503, repeat the request with its `Idempotency-Key`.
          */
         post: operations["copyShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's codes. */
+        get: operations["listCodes"];
+        put?: never;
+        /**
+         * Make a code for a discount, a hidden category or a presale.
+         * @description 409 `code_exists`: the seller has this code with other terms.
+         */
+        post: operations["createCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/codes/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** One code. */
+        get: operations["getCode"];
+        /**
+         * Change a code, or switch it off.
+         * @description Absent fields keep their values. Orders that have used the code keep their prices.
+         */
+        put: operations["editCode"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The show as a buyer with this code sees it.
+         * @description It changes nothing and reserves no use. A refusal is `unknown_code`, `invalid_code` or `code_used_up`. Unknown codes are rate-limited.
+         */
+        post: operations["tryCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/box-office/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sell tickets for cash or at an outside terminal, or give them away.
+         * @description The order is complete at once. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+         */
+        post: operations["sellAtBoxOffice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/box-office/report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The box office's takings and refunds per day, member and kind of payment. */
+        get: operations["getCashReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/box-office/owed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Box office sales whose buyers are owed money after a cancellation.
+         * @description Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`.
+         */
+        get: operations["listOwedAtBoxOffice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move a buyer to other seats of the same show.
+         * @description All moves are made, or none. The price stays, and the old codes become void. A ticket that is used, resold, offered for resale or disputed is refused with 409 `seat_not_movable`.
+         */
+        post: operations["moveBuyer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set an order's name and billing address.
+         * @description For the buyer, or for the box office if it made the sale. It replaces all four fields. `email` counts only for a sale of the box office, where a new address gets the tickets with new codes. An invoice never changes, so a buyer sets the address before paying.
+         */
+        put: operations["setOrderContact"];
+        post?: never;
+        /**
+         * Erase an order's name and addresses.
+         * @description Invoices keep what they say.
+         */
+        delete: operations["eraseOrderContact"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/invoice-details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the seller's invoices say about the seller. */
+        get: operations["getInvoiceDetails"];
+        /**
+         * Enter or change them.
+         * @description Absent fields keep their values. Documents that have been issued do not change.
+         */
+        put: operations["setInvoiceDetails"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The invoices and credit notes of a period. */
+        get: operations["listInvoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/invoices.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The same for a spreadsheet. */
+        get: operations["exportInvoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/tax-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The sums of a period's documents for each tax rate. */
+        get: operations["getTaxReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/invoices/{position}/pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An invoice or a credit note.
+         * @description For the buyer, the seller and the operator. Take the address from the document's `url`.
+         */
+        get: operations["printInvoice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/orders/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Find the seller's orders.
+         * @description `text` is a name or e-mail address that an order has, the whole e-mail address of an account, the id of an order or ticket, a ticket's code or short reference, an invoice number, or the gateway's id of a payment. It changes nothing.
+         */
+        post: operations["searchOrders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/messages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The messages that were sent to a show's holders. */
+        get: operations["listMessages"];
+        put?: never;
+        /**
+         * Mail a message to everybody who holds a ticket of the show.
+         * @description 409 `too_many_messages`: the quota is used up.
+         */
+        post: operations["sendMessage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/messages/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The mail as holders would get it, and their number.
+         * @description It changes nothing.
+         */
+        post: operations["previewMessage"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3347,6 +3668,15 @@ export interface components {
          *     - `too_many_unpaid_places`: The order would exceed the shop's limit on a buyer's unpaid tickets.
          *     - `too_many_holds`: Too many of the buyer's recent orders were not paid; see `Retry-After`.
          *     - `too_many_shows`: The account has reached its limit of drafts and upcoming shows.
+         *     - `unknown_code`: The seller has no such code for this show.
+         *     - `invalid_code`: A field of a code is not valid, or the code does not apply now or to these tickets.
+         *     - `code_used_up`: The code has no use left. An unpaid order may still return one.
+         *     - `code_exists`: The seller already has this code with other terms.
+         *     - `seat_not_movable`: The buyer cannot be moved from this seat; the message says why.
+         *     - `invalid_contact`: A name or address is not valid, or cannot be changed.
+         *     - `invalid_invoice_details`: The seller's invoice details are not valid, or are missing.
+         *     - `invalid_message`: The message is not valid, or cannot be sent for this show.
+         *     - `too_many_messages`: The show's quota of messages is used up.
          *     - `idempotency_key_reused`: The key was used for another request.
          *     - `timed_out`: The request timed out before it was processed; nothing was done.
          *     - `overloaded`: The service is busy; nothing was done.
@@ -3419,7 +3749,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated and invitation. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved and message. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -3583,6 +3913,18 @@ export interface components {
                 /** @enum {string} */
                 status: "unpaid" | "valid" | "void" | "relisted" | "resold";
             }[];
+            /** @description The code that it used. */
+            code?: string;
+            /** @description What the code took off. Absent if nothing. */
+            discount?: number;
+            /** @description The part of the total that is the seller's fee. Absent if none. */
+            bookingFee?: number;
+            /** @description Present if the box office sold it. */
+            boxOffice?: components["schemas"]["BoxOfficePayment"];
+            /** @description In percent. Present with `tax` if the show had a rate. */
+            taxRate?: number;
+            /** @description The part of the total that is tax. */
+            tax?: number;
             /** @description Present if the waiting list placed the order. */
             offer?: boolean;
             showCancelled?: boolean;
@@ -3652,6 +3994,22 @@ export interface components {
             /** @description Present for a resale that only the operator may refund. */
             operatorRefunds?: boolean;
             total: number;
+            /** @description The code that it used. */
+            code?: string;
+            /** @description What the code took off. Absent if nothing. */
+            discount?: number;
+            /** @description The part of the total that is the seller's fee. Absent if none. */
+            bookingFee?: number;
+            /** @description Present if the box office sold it. */
+            boxOffice?: components["schemas"]["BoxOfficePayment"];
+            /** @description In percent. Present with `tax` if the show had a rate. */
+            taxRate?: number;
+            /** @description The part of the total that is tax. */
+            tax?: number;
+            contact?: components["schemas"]["Contact"];
+            /** @description Present while an invoice or credit note waits for its number. */
+            invoicePending?: boolean;
+            invoices?: components["schemas"]["Invoice"][];
             /** @description Refunds that were sent. */
             refunded: number;
             /** @description Lost disputes. */
@@ -3713,6 +4071,217 @@ export interface components {
                 answerBy?: string;
             }[];
         };
+        CodeForm: {
+            /** @description At least four characters. Case, accents, blanks and dashes are ignored. Without it, the shop makes one up. */
+            code?: string;
+            /** @description Without this and `productionId`, it is for all shows of the seller. */
+            showId?: string | null;
+            productionId?: string | null;
+            percentOff?: number | string | null;
+            /** @description Off each ticket. */
+            amountOff?: number | string | null;
+            /** @description Where it applies. It opens the hidden ones among them. Empty means all public categories. */
+            categories?: string[];
+            /** @description It can order before the sale opens. */
+            presale?: boolean;
+            /** @description Local time such as 2027-06-14T19:30. */
+            validFrom?: string | null;
+            validUntil?: string | null;
+            /** @description Of these two times. By default UTC. */
+            timeZone?: string;
+            /** @description One order is one use. It cannot be added later. */
+            maxUses?: number | string | null;
+            /** @description Per order. */
+            maxTickets?: number | string | null;
+            active?: boolean;
+        };
+        Code: {
+            id: components["schemas"]["Id"];
+            code: string;
+            showId: string | null;
+            productionId: string | null;
+            percentOff: number | null;
+            amountOff: number | null;
+            categories: string[];
+            presale: boolean;
+            active: boolean;
+            /** Format: date-time */
+            validFrom: string | null;
+            /** Format: date-time */
+            validUntil: string | null;
+            maxUses: number | null;
+            maxTickets: number | null;
+            /** @description Orders known to be paid. Only a code with `maxUses` counts. */
+            used?: number;
+            /** @description Uses that other orders have taken and may return. */
+            reserved?: number;
+            /** Format: date-time */
+            createdAt: string;
+        };
+        /** @enum {string} */
+        BoxOfficePayment: "cash" | "terminal" | "complimentary";
+        Contact: {
+            name?: string;
+            email?: string;
+            /** @description The postal address, in at most six lines. */
+            address?: string;
+            taxId?: string;
+        };
+        BoxOfficeSale: {
+            showId?: components["schemas"]["Id"];
+            ticketIds?: components["schemas"]["Id"][];
+            /** @description As in an order. */
+            items?: {
+                category?: string;
+                quantity?: number;
+                together?: boolean;
+                ticketIds?: components["schemas"]["Id"][];
+            }[];
+            payment: components["schemas"]["BoxOfficePayment"];
+            code?: string;
+            name?: string;
+            email?: string;
+            /** @description The postal address, in at most six lines. */
+            address?: string;
+            taxId?: string;
+        };
+        CashReportLine: {
+            /** Format: date */
+            day: string;
+            /** @description Who sold or refunded. For an API key it is the organisation. */
+            memberId: string;
+            /** @description May be empty. */
+            memberEmail: string;
+            payment: components["schemas"]["BoxOfficePayment"];
+            orders: number;
+            tickets: number;
+            refundedTickets: number;
+            sales: number;
+            refunds: number;
+            net: number;
+        };
+        CashReport: {
+            from: string;
+            to: string;
+            timeZone: string;
+            currency: string;
+            live: components["schemas"]["CashReportLine"][];
+            test: components["schemas"]["CashReportLine"][];
+        };
+        /** @description The first request needs `name` and `address`. */
+        InvoiceDetailsForm: {
+            name?: string;
+            /** @description At most six lines. */
+            address?: string;
+            taxId?: string;
+            /** @description The start of each number. */
+            prefix?: string;
+            /** @description Printed at the foot of each document. */
+            note?: string;
+            /** @description For the dates of documents and reports. */
+            timeZone?: string;
+        };
+        InvoiceDetails: {
+            name: string;
+            address: string;
+            taxId: string;
+            prefix: string;
+            note: string;
+            timeZone: string;
+        };
+        /** @description The amounts of a credit note are negative. */
+        Invoice: {
+            number: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note";
+            orderId: components["schemas"]["Id"];
+            /** Format: date-time */
+            issuedAt: string;
+            /** @description The number of the invoice that a credit note corrects. */
+            corrects?: string;
+            /** @description May be empty. */
+            buyerName: string;
+            test: boolean;
+            taxRate: number;
+            net: number;
+            tax: number;
+            total: number;
+            /** @description Of the PDF. */
+            url: string;
+        };
+        TaxReportLine: {
+            taxRate: number;
+            net: number;
+            tax: number;
+            total: number;
+            invoices: number;
+            creditNotes: number;
+        };
+        TaxReport: {
+            from: string;
+            to: string;
+            timeZone: string;
+            currency: string;
+            /** @description Some document waits for its number. */
+            pending: boolean;
+            live: components["schemas"]["TaxReportLine"][];
+            test: components["schemas"]["TaxReportLine"][];
+        };
+        FoundOrder: {
+            orderId: components["schemas"]["Id"];
+            orderStatus: components["schemas"]["OrderStatus"];
+            /** Format: date-time */
+            createdAt: string;
+            title: string;
+            buyer: {
+                id: string;
+                name: string;
+                email: string;
+            };
+            resale: boolean;
+            /** @description Present for a resale that only the operator may refund. */
+            operatorRefunds?: boolean;
+            showId?: components["schemas"]["Id"];
+            show?: components["schemas"]["ShowFacts"];
+            total?: number;
+            tickets?: components["schemas"]["Order"]["tickets"];
+            /** @description The code that it used. */
+            code?: string;
+            /** @description What the code took off. Absent if nothing. */
+            discount?: number;
+            /** @description The part of the total that is the seller's fee. Absent if none. */
+            bookingFee?: number;
+            /** @description Present if the box office sold it. */
+            boxOffice?: components["schemas"]["BoxOfficePayment"];
+            /** @description In percent. Present with `tax` if the show had a rate. */
+            taxRate?: number;
+            /** @description The part of the total that is tax. */
+            tax?: number;
+        };
+        MessageForm: {
+            subject: string;
+            text: string;
+        };
+        ShowMessages: {
+            /** @description How many may be sent now. */
+            left: number;
+            maxPerDay: number;
+            maxPerShow: number;
+            messages: {
+                id: string;
+                subject: string;
+                text: string;
+                /** Format: date-time */
+                sentAt: string;
+            }[];
+        };
+        MessagePreview: {
+            subject: string;
+            text: string;
+            recipients: number;
+            /** @description Holders without an e-mail address. */
+            unreachable: number;
+        };
         /** @enum {string} */
         ShowStatus: "draft" | "scheduled" | "on_sale" | "stopped" | "ended" | "cancelled";
         /** @description What, when and where a show is now. It is absent from histories and the door's lists, and while the show cannot be read. */
@@ -3744,6 +4313,8 @@ export interface components {
             capacity?: number | string | null;
             /** @description The category whose places it sells. */
             sharesWith?: string;
+            /** @description Only the box office and buyers with a code for it can order it. If an edit leaves it out, it stays. */
+            hidden?: boolean;
             /** @description In an edit, the name that the category has had so far. */
             formerName?: string;
         };
@@ -3772,11 +4343,27 @@ export interface components {
             offerMinutes?: number | string | null;
             /** @description Of the original price. 0 forbids resale. */
             resaleCapPercent?: number | string | null;
+            /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
+            taxRate?: number | string | null;
+            /** @description By default true. False adds the tax to price and fee. */
+            taxIncluded?: boolean;
+            /** @description For each ticket that is not free. It belongs to the seller. */
+            bookingFee?: number | string | null;
+            /** @description By default false, which adds the fee to the price. */
+            feeIncluded?: boolean;
             categories?: components["schemas"]["CategoryForm"][];
         };
         ShowCategory: {
             name: string;
             price: number;
+            /** @description What one ticket costs with fee and tax. Show this to buyers. */
+            totalPrice?: number;
+            /** @description The same with the code. Present in the answer to a code that applies to it. */
+            codePrice?: number;
+            /** @description Present if hidden. Only members and buyers with a code see it, after the others. */
+            hidden?: boolean;
+            /** @description Its number in the plan and in the form. Present if that is not its position in this list. */
+            index?: number;
             capacity?: number;
             sharesWith?: string;
             /** @description Absent for general admission. */
@@ -3829,6 +4416,16 @@ export interface components {
             planTag?: string;
             /** @description Absent if no seat is marked, and in lists. */
             seatKinds?: components["schemas"]["SeatKindRun"][];
+            taxRate?: number | null;
+            taxIncluded?: boolean;
+            bookingFee?: number;
+            feeIncluded?: boolean;
+            /** @description Only in the answer to a code. */
+            code?: {
+                code: string;
+                presale: boolean;
+                maxTickets: number | null;
+            };
             categories: components["schemas"]["ShowCategory"][];
         };
         /** @enum {string} */
@@ -3869,6 +4466,14 @@ export interface components {
             offerMinutes?: number | string | null;
             /** @description Of the original price. 0 forbids resale. */
             resaleCapPercent?: number | string | null;
+            /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
+            taxRate?: number | string | null;
+            /** @description By default true. False adds the tax to price and fee. */
+            taxIncluded?: boolean;
+            /** @description For each ticket that is not free. It belongs to the seller. */
+            bookingFee?: number | string | null;
+            /** @description By default false, which adds the fee to the price. */
+            feeIncluded?: boolean;
             categories?: components["schemas"]["CategoryForm"][];
         };
         /**
@@ -3896,7 +4501,7 @@ export interface components {
             startsAt: string;
             startsAtUtc: string;
             soldOut: boolean;
-            /** @description Of the categories that have places. */
+            /** @description With fee and tax, of the public categories that have places. */
             lowestPrice?: number;
             /** @description For members. It has yet to follow the latest change. */
             pending?: boolean;
@@ -3927,6 +4532,10 @@ export interface components {
             capacity?: number;
             /** @description Changes whenever the plan does. Absent without seats. */
             planTag?: string;
+            taxRate?: number | null;
+            taxIncluded?: boolean;
+            bookingFee?: number;
+            feeIncluded?: boolean;
             categories?: components["schemas"]["ShowCategory"][];
             /** @description By their start. */
             dates: components["schemas"]["ProductionDate"][];
@@ -3988,6 +4597,10 @@ export interface components {
             seat: string;
             category: string;
             price: number;
+            /** @description With fee and tax. */
+            totalPrice?: number;
+            /** @description Present if its category is hidden. */
+            hidden?: boolean;
             nextToPrevious: boolean;
             available: boolean;
             /** @description Absent for an ordinary seat. */
@@ -4179,6 +4792,8 @@ export interface components {
             net: number;
             /** @description Transfers, less their reversals. */
             paid: number;
+            /** @description What the box office took, less its refunds. The seller has this money, so it is not part of `net`. */
+            boxOffice?: number;
             /** @description The balance at the end of the month. */
             closing: components["schemas"]["PayeeBalance"];
         };
@@ -4197,7 +4812,7 @@ export interface components {
          * @description The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
          * @enum {string}
          */
-        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs";
+        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings";
         Posting: {
             account: components["schemas"]["LedgerAccount"];
             /** @description Debits are positive and credits negative. */
@@ -4486,7 +5101,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted" | "ticket_reinstated";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted" | "ticket_reinstated" | "seats_moved" | "message_sent" | "contact_set" | "contact_erased" | "document_issued";
             /** @description The new status of the refund or dispute. */
             status?: string;
             /** @description payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled. */
@@ -5349,6 +5964,12 @@ export interface components {
     parameters: {
         /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
         Organisation: string;
+        /** @description The first day. */
+        From: string;
+        /** @description The last day. A period has at most 366 days. */
+        To: string;
+        /** @description An IANA name. By default that of the invoice details, or UTC. */
+        TimeZone: string;
         /** @description Node number. */
         Node: number;
         /** @description 24 hex digits; anything else is 404. */
@@ -5852,6 +6473,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             429: components["responses"]["TooManyRequests"];
@@ -6748,6 +7370,8 @@ export interface operations {
                     ticketId?: components["schemas"]["Id"];
                     ticketIds?: components["schemas"]["Id"][];
                     showId?: components["schemas"]["Id"];
+                    /** @description A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales. */
+                    code?: string;
                     items?: {
                         category?: string;
                         quantity?: number;
@@ -10033,6 +10657,747 @@ export interface operations {
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listCodes: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Code"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createCode: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CodeForm"];
+            };
+        };
+        responses: {
+            /** @description The code. */
+            201: {
+                headers: {
+                    Location: components["headers"]["Location"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Code"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Code"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    editCode: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CodeForm"];
+            };
+        };
+        responses: {
+            /** @description The code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Code"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    tryCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    code: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The show, with `code`, the hidden categories that it opens, and `codePrice`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    sellAtBoxOffice: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxOfficeSale"];
+            };
+        };
+        responses: {
+            /** @description Sold. */
+            201: {
+                headers: {
+                    Location: components["headers"]["Location"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getCashReport: {
+        parameters: {
+            query: {
+                /** @description The first day. */
+                from: components["parameters"]["From"];
+                /** @description The last day. A period has at most 366 days. */
+                to: components["parameters"]["To"];
+                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                timeZone?: components["parameters"]["TimeZone"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CashReport"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listOwedAtBoxOffice: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    moveBuyer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    moves: {
+                        from: components["schemas"]["Id"];
+                        to: components["schemas"]["Id"];
+                    }[];
+                };
+            };
+        };
+        responses: {
+            /** @description The sale with its new seats. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setOrderContact: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Contact"];
+            };
+        };
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    eraseOrderContact: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getInvoiceDetails: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The texts are empty until they have been entered. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceDetails"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setInvoiceDetails: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InvoiceDetailsForm"];
+            };
+        };
+        responses: {
+            /** @description The details. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceDetails"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listInvoices: {
+        parameters: {
+            query: {
+                /** @description The first day. */
+                from: components["parameters"]["From"];
+                /** @description The last day. A period has at most 366 days. */
+                to: components["parameters"]["To"];
+                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                timeZone?: components["parameters"]["TimeZone"];
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page, oldest first. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invoice"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    exportInvoices: {
+        parameters: {
+            query: {
+                /** @description The first day. */
+                from: components["parameters"]["From"];
+                /** @description The last day. A period has at most 366 days. */
+                to: components["parameters"]["To"];
+                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                timeZone?: components["parameters"]["TimeZone"];
+                /** @description With semicolons, amounts have a decimal comma. */
+                separator?: "comma" | "semicolon";
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One line for each document. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getTaxReport: {
+        parameters: {
+            query: {
+                /** @description The first day. */
+                from: components["parameters"]["From"];
+                /** @description The last day. A period has at most 366 days. */
+                to: components["parameters"]["To"];
+                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                timeZone?: components["parameters"]["TimeZone"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TaxReport"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    printInvoice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                position: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The document. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    searchOrders: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    text: string;
+                    showId?: components["schemas"]["Id"];
+                };
+            };
+        };
+        responses: {
+            /** @description At most 50 orders. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FoundOrder"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listMessages: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The messages and the quota. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowMessages"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    sendMessage: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MessageForm"];
+            };
+        };
+        responses: {
+            /** @description It is recorded, and will be mailed. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowMessages"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    previewMessage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MessageForm"];
+            };
+        };
+        responses: {
+            /** @description The preview. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MessagePreview"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
