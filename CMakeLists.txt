@@ -102,8 +102,10 @@ usher_units(usher_config "sizes=sizing|units" "settings=.")
 usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
             "others=.")
 usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
-            "wiring=/wiring/" "ledger=/ledger/" "archive=/archive/" "sales=.")
-usher_units(usher_http "shows=/shows/" "routes=/routes/" "views=.")
+            "wiring=/wiring/" "ledger=/ledger/" "archive=/archive/"
+            "office=/(audience|codes|invoices)/" "sales=.")
+usher_units(usher_http "shows=/shows/" "office=/(audience/|codes/|invoices/|office_)"
+            "routes=/routes/" "views=.")
 usher_cold(usher_config usher_service usher_mailer)
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)

@@ -91,9 +91,8 @@ Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
     : impl_(std::make_unique<Impl>(config, secrets, node)) {}
 Customers::~Customers() = default;
 
-void Customers::print(const UserId& user, std::vector<PrintedTicket> tickets,
-                      Callback<std::string> done) {
-  impl_->printers.print(user, std::move(tickets), std::move(done));
+void Customers::print(const UserId& user, Printout content, Callback<std::string> done) {
+  impl_->printers.print(user, std::move(content), std::move(done));
 }
 
 void Customers::start_mail(const std::string& key, const std::string& address) {

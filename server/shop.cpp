@@ -176,6 +176,7 @@ std::vector<http::Figure> Shop::figures() const {
                       reconciler_.gauges());
   add_placement_figures(all, node_.runtime(), worries, led_sales_);
   bookkeeper_.add_figures(all);
+  invoice_clerk_.add_figures(all);
   all.push_back({"usher_ledger_totals_bytes", "Estimated memory of this node's running totals",
                  static_cast<double>(node_.gauges().totals->bytes())});
   const KeyRing::Counts keys = context_->market.admission.keys().counts();
@@ -276,6 +277,8 @@ void Shop::look_around() {
     reconciler_.start();
   bookkeeper_.look(reconciles && !not_ready_because(), was_restored(runtime),
                    std::chrono::steady_clock::now());
+  if (reconciles && !not_ready_because())
+    invoice_clerk_.look(context_->history(), std::chrono::steady_clock::now());
   ++looks_;
 }
 

@@ -24,6 +24,7 @@
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "server/bookkeeper.hpp"
 #include "server/customers.hpp"
+#include "server/invoice_clerk.hpp"
 #include "server/live_backups.hpp"
 #include "server/record_relay.hpp"
 #include "server/sales.hpp"
@@ -103,6 +104,7 @@ class Shop {
   LiveBackups backups_;
   Reconciler reconciler_;
   Bookkeeper bookkeeper_{node_.market(), parts_.config};
+  InvoiceClerk invoice_clerk_{node_.market(), parts_.config.actors.ask_deadline_ms};
   Customers customers_{parts_.config, parts_.secrets, node_};
   std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
   int looks_ = 0;

@@ -17,10 +17,12 @@ namespace usher {
 class AccountService;
 class AdmissionService;
 class AllocationService;
+class AudienceService;
 class AuditLog;
 class DeclineLimit;
 class FeedService;
 class HoldLimits;
+class InvoiceService;
 class LedgerService;
 class MailOutbox;
 class OrderService;
@@ -32,6 +34,7 @@ class RequestKeys;
 class ShowService;
 class SubscriptionDoor;
 class TicketService;
+class VoucherService;
 class WaitingRooms;
 
 // The node's clock, and new ids. An order and its payments have the slot of their ticket.
@@ -65,6 +68,9 @@ struct Market {
   LedgerService& ledger;
   OrganisationService& organisations;
   ProductionService& productions;
+  VoucherService& vouchers;
+  InvoiceService& invoices;
+  AudienceService& audience;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

@@ -24,6 +24,12 @@ std::optional<int> RateLimiter::refuse(std::string_view client, std::int64_t now
   return static_cast<int>(std::clamp(wait_s, 1.0, 3600.0));
 }
 
+void RateLimiter::give_back(std::string_view client) {
+  const std::lock_guard lock{mutex_};
+  const auto known = by_client_.find(client_key(client));
+  if (known != by_client_.end()) known->second->tokens += 1;  // refuse() caps it at the burst
+}
+
 RateLimiter::Bucket& RateLimiter::bucket_of(std::string_view client, std::int64_t now_ms) {
   std::string key = client_key(client);
   const auto known = by_client_.find(key);

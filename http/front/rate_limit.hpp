@@ -25,6 +25,8 @@ class RateLimiter {
 
   // nullopt: admitted. Otherwise the whole seconds after which it is worth trying again.
   [[nodiscard]] std::optional<int> refuse(std::string_view client, std::int64_t now_ms);
+  // Takes back one admitted request, so that only failures count.
+  void give_back(std::string_view client);
 
   [[nodiscard]] std::size_t clients() const;
 

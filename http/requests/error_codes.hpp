@@ -125,5 +125,15 @@ inline constexpr ErrorCode code_foreign{"code_foreign"};
 inline constexpr ErrorCode code_forged{"code_forged"};
 inline constexpr ErrorCode code_key_revoked{"code_key_revoked"};
 inline constexpr ErrorCode unknown_account{"unknown_account"};
+// Sellers' codes, the box office, invoices and messages.
+inline constexpr ErrorCode unknown_code{"unknown_code"};
+inline constexpr ErrorCode invalid_code{"invalid_code"};
+inline constexpr ErrorCode code_used_up{"code_used_up"};
+inline constexpr ErrorCode code_exists{"code_exists"};
+inline constexpr ErrorCode seat_not_movable{"seat_not_movable"};
+inline constexpr ErrorCode invalid_contact{"invalid_contact"};
+inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
+inline constexpr ErrorCode invalid_message{"invalid_message"};
+inline constexpr ErrorCode too_many_messages{"too_many_messages"};
 
 }  // namespace usher::http::code

@@ -5,6 +5,7 @@
 
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/requests/office_forms.hpp"
 
 namespace usher::http {
 namespace {
@@ -110,7 +111,25 @@ tl::expected<OrderRequest, Complaint> read_order_request(std::string_view body) 
   if (check && json.contains("items")) check = add_items(json["items"], order.items);
   if (check) check = check_whole_order(order);
   if (!check) return tl::unexpected{check.error()};
+  if (!json.contains("code")) return order;
+  const auto typed = read_typed_code(body);
+  if (!typed) return tl::unexpected{typed.error().front()};
+  order.code = *typed;
+  if (!order.code.empty()) order.show = order.show_id();
   return order;
+}
+
+std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
+  if (wanted.names_one_ticket()) return {wanted.items.front().ticket->hex()};
+  std::vector<std::string> parts{wanted.show ? wanted.show->hex() : ""};
+  for (const WantedItem& item : wanted.items) {
+    parts.push_back(item.category);
+    parts.push_back(item.ticket
+                        ? item.ticket->hex()
+                        : std::to_string(item.quantity) + (item.together ? " together" : ""));
+  }
+  if (!wanted.code.empty()) parts.push_back(wanted.code);
+  return parts;
 }
 
 tl::expected<WantedItem, Complaint> read_wish(std::string_view body) {

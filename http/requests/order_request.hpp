@@ -16,5 +16,7 @@ namespace usher::http {
 [[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(std::string_view body);
 // {category?, quantity?}
 [[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(std::string_view body);
+// What makes two requests under one idempotency key the same.
+[[nodiscard]] std::vector<std::string> order_fingerprint(const OrderRequest& wanted);
 
 }  // namespace usher::http

@@ -37,6 +37,12 @@ struct PaymentCounters {
 // Per user, for syncs and payout accounts. Their gateway calls share queues with everyone else's.
 inline constexpr RateLimit gateway_requests_per_user{.per_second = 1, .burst = 20};
 
+// Unknown codes, on each node. Many buyers may share a network address.
+inline constexpr RateLimit code_guesses_per_user{.per_second = 1.0 / 30, .burst = 10};
+inline constexpr RateLimit code_guesses_per_client{.per_second = 1.0 / 10, .burst = 30};
+// E-mail addresses that one seller's box office enters, on each node. Each is sent a mail.
+inline constexpr RateLimit guest_addresses_per_seller{.per_second = 1.0 / 10, .burst = 300};
+
 struct Context {
   Context(Market& the_market, RouteOptions the_options, RouteServices the_services);
 
@@ -54,6 +60,9 @@ struct Context {
   const std::shared_ptr<SessionVersions> session_versions;        // so do event streams
   RateLimiter downloads{{.per_second = 1, .burst = 30}, 65'536};  // PDFs and exports, per user
   RateLimiter gateway_requests{gateway_requests_per_user, options.rate_limit_clients_max};
+  RateLimiter users_guesses{code_guesses_per_user, options.rate_limit_clients_max};
+  RateLimiter clients_guesses{code_guesses_per_client, options.rate_limit_clients_max};
+  RateLimiter guest_addresses{guest_addresses_per_seller, options.rate_limit_clients_max};
   PaymentCounters payment_counters;
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.
@@ -153,6 +162,10 @@ void add_reconciliation_routes(Routes& routes);
 void add_statement_routes(Routes& routes);
 void add_ledger_routes(Routes& routes);
 void add_instruction_routes(Routes& routes);
+void add_code_routes(Routes& routes);
+void add_box_office_routes(Routes& routes);
+void add_audience_routes(Routes& routes);
+void add_invoice_routes(Routes& routes);
 void add_event_routes(Routes& routes);
 void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);

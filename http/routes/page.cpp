@@ -86,6 +86,10 @@ const std::vector<std::string>& page_paths() {
       "/productions/new",
       "/productions/:id",
       "/productions/:id/manage",
+      "/box-office",
+      "/codes",
+      "/audience",
+      "/invoices",
       "/organisation",
       "/join",
   };

@@ -215,6 +215,10 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_statement_routes(routes);
   add_ledger_routes(routes);
   add_instruction_routes(routes);
+  add_code_routes(routes);
+  add_box_office_routes(routes);
+  add_audience_routes(routes);
+  add_invoice_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);
   add_docs_routes(routes);

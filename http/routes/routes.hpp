@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/metrics.hpp"
 #include "http/front/router.hpp"
@@ -53,7 +53,7 @@ struct RouteServices {
   PaymentGateway* gateway = nullptr;
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
   // Makes a PDF for a user on a worker. Null: this node cannot print.
-  std::function<void(const UserId&, std::vector<PrintedTicket>, Callback<std::string>)> print = {};
+  std::function<void(const UserId&, Printout, Callback<std::string>)> print = {};
   // Gauges::partial_reads, and the number of shards that are down. Null: this node is alone.
   std::function<std::uint64_t()> partial_reads = {};
   std::function<std::size_t()> shards_down = {};

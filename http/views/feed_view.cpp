@@ -175,6 +175,11 @@ struct TellOrder : Teller {
   void operator()(const Order::ShowChanged&) const {}
   void operator()(const Order::BooksChanged&) const {}
   void operator()(const Order::PaymentAdopted&) const {}
+  void operator()(const Order::SeatsMoved&) const {}
+  void operator()(const Order::MessageSent&) const {}
+  void operator()(const Order::ContactSet&) const {}
+  void operator()(const Order::ContactErased&) const {}
+  void operator()(const Order::DocumentIssued&) const {}
 };
 
 struct TellPayee : Teller {

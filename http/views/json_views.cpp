@@ -109,6 +109,11 @@ struct WriteOrderEvent {
   void operator()(const Order::CalledOff&) const { json.field("event", "show_cancelled"); }
   void operator()(const Order::DeadlineMoved&) const { json.field("event", "deadline_moved"); }
   void operator()(const Order::ShowChanged&) const { json.field("event", "show_changed"); }
+  void operator()(const Order::SeatsMoved&) const { json.field("event", "seats_moved"); }
+  void operator()(const Order::MessageSent&) const { json.field("event", "message_sent"); }
+  void operator()(const Order::ContactSet&) const { json.field("event", "contact_set"); }
+  void operator()(const Order::ContactErased&) const { json.field("event", "contact_erased"); }
+  void operator()(const Order::DocumentIssued&) const { json.field("event", "document_issued"); }
   void operator()(const Order::RecheckScheduled& e) const {
     with_payment("recheck_scheduled", e.payment);
   }

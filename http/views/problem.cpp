@@ -142,6 +142,25 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::invalid_link, "The invitation has expired, or was used or withdrawn"};
     case Rejection::seller_not_approved:
       return {403, code::seller_not_approved, "The shop has not approved your organisation yet"};
+    case Rejection::resale_used:
+      return {409, code::ticket_used,
+              "The ticket has been used, so it cannot go back to its reseller, who would pay for "
+              "this refund. If nobody came in with it, undo the check-in first"};
+    case Rejection::unknown_code:
+      return {400, code::unknown_code, "This show has no such code"};
+    case Rejection::invalid_code:
+      return {400, code::invalid_code, "The code cannot be used for this order"};
+    case Rejection::code_used_up:
+      return {400, code::code_used_up, "This code has been used up"};
+    case Rejection::code_exists:
+      return {409, code::code_exists, "You already have this code"};
+    case Rejection::seat_not_movable:
+      return {409, code::seat_not_movable, "The ticket cannot be moved"};
+    case Rejection::contact_not_changeable:
+      return {409, code::invalid_contact,
+              "This order takes no such details, or they have been changed too often"};
+    case Rejection::too_many_messages:
+      return {409, code::too_many_messages, "The show has reached its limit of messages"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }
@@ -173,6 +192,11 @@ Response problem(const Refusal& refusal) {
     // The gateway's words are meant for the buyer; other details are for the log.
     if (!refusal.detail.empty()) answer.message = refusal.detail;
     if (const auto why = decline::find(refusal.code); !why.empty()) answer.code = ErrorCode{why};
+  }
+  if (*rejection >= Rejection::unknown_code && *rejection <= Rejection::code_exists) {
+    auto at_field = problem(Complaints{{answer.code, std::string{answer.message}, "code"}});
+    at_field.status = answer.status;
+    return at_field;
   }
   auto response = response_of(answer, refusal);
   if (*rejection == Rejection::stale_version) name_version(response, refusal.version);

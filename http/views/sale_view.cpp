@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "http/views/invoices/invoice_view.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/occasion_view.hpp"
 
@@ -131,15 +133,48 @@ void write_for_payee(JsonWriter& json, const Order::State& order, const Currency
   if (pays_out(*payment)) write_payout(json.key("payout"), order, *payment, currency);
 }
 
+void write_price_parts(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  if (!order.show) return;
+  PriceParts sum;
+  for (const OrderedSeat& seat : order.show->seats) {
+    const PriceParts parts = seat.parts.value_or(PriceParts{});
+    sum.discount.minor += parts.discount.minor;
+    sum.fee.minor += parts.fee.minor;
+    sum.tax.minor += parts.tax.minor;
+  }
+  if (order.show->code) json.field("code", order.show->code->text);
+  if (sum.discount != Money{}) write_money(json, "discount", sum.discount, currency);
+  if (sum.fee != Money{}) write_money(json, "bookingFee", sum.fee, currency);
+  if (const CounterSale* sale = order.counter()) json.field("boxOffice", name_of(sale->tender));
+  if (!order.show->tax_rate) return;
+  json.key("taxRate").raw(tax_rate_text(*order.show->tax_rate));
+  write_money(json, "tax", sum.tax, currency);
+}
+
+void write_records(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  if (const auto& contact = order.contact) {
+    json.key("contact").begin_object().field("name", contact->name).field("email", contact->email);
+    json.field("address", contact->address).field("taxId", contact->tax_id).end_object();
+  }
+  if (awaits_document(order)) json.field("invoicePending", true);
+  if (order.documents)
+    json.key("invoices").array(*order.documents, [&](JsonWriter& out, const Document& each) {
+      write_document(out, summary_of(each), currency);
+    });
+}
+
 void add_amounts(SaleAmounts& sum, const SaleAmounts& more) {
-  // The sandbox accepts prices up to 2^53, so a sum could overflow.
-  constexpr std::int64_t sum_max = std::numeric_limits<std::int64_t>::max() / 4;
   for (const auto part : {&SaleAmounts::gross, &SaleAmounts::refunded, &SaleAmounts::charged_back,
                           &SaleAmounts::owed, &SaleAmounts::fee, &SaleAmounts::net})
-    (sum.*part).minor = std::clamp((sum.*part).minor + (more.*part).minor, -sum_max, sum_max);
+    add_bounded(sum.*part, more.*part);
 }
 
 }  // namespace
+
+void add_bounded(Money& sum, Money more) {
+  constexpr std::int64_t sum_max = std::numeric_limits<std::int64_t>::max() / 4;
+  sum.minor = std::clamp(sum.minor + more.minor, -sum_max, sum_max);
+}
 
 void write_money(JsonWriter& json, std::string_view name, Money amount, const Currency& currency) {
   json.key(name).raw(to_decimal(amount, currency));
@@ -224,6 +259,8 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   for (const LineItem& item : order.items()) write_item(json, order, item, viewer, currency);
   json.end_array();
   money("total", order.total());
+  write_price_parts(json, order, currency);
+  write_records(json, order, currency);
   money("refunded", amounts.refunded);
   money("disputed", amounts.charged_back);
   money("owed", amounts.owed);
@@ -278,13 +315,14 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
   json.end_array();
   if (!order.show) return;
   json.field("showId", order.show->id.hex());
+  write_price_parts(json, order, currency);
   if (order.show->is_offer) json.field("offer", true);
   if (order.is_called_off) json.field("showCancelled", true);
 }
 
 void SellerTotals::add(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
-  if (!payment) return;
+  if (!payment || payment->counter()) return;
   Sum& sum = payment->is_test() ? test : live;
   ++sum.count;
   add_amounts(sum.amounts, order.amounts());

@@ -19,6 +19,8 @@ struct SaleViewer {
   bool is_operator = false;  // also sees why a card was declined
 };
 
+// The sandbox accepts prices up to 2^53, so a plain sum could overflow.
+void add_bounded(Money& sum, Money more);
 void write_money(JsonWriter& json, std::string_view name, Money amount, const Currency& currency);
 
 [[nodiscard]] std::string_view status_name(Refund::Status status);
@@ -37,7 +39,8 @@ void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currenc
 // `test` if `marks_test` is set. Each is left out until it applies.
 void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_test);
 
-// The fields total and tickets; for a show also showId, offer and showCancelled.
+// The fields total and tickets; for a show also showId, what the total includes, offer and
+// showCancelled.
 void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Currency& currency);
 
 // Test payments are added up apart from real ones.

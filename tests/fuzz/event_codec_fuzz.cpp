@@ -12,11 +12,13 @@
 #include "actors/market/domain/accounts/organisation.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/domain/sales/invoicer.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/domain/shows/production.hpp"
 #include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/shows/voucher.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/domain/tickets/door_staff.hpp"
 #include "actors/market/domain/tickets/ticket_keys.hpp"
@@ -139,8 +141,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::uint16_t schema = reader.u16();
   const std::string_view payload = reader.rest();
   check_all<Ticket, Order, Account, RequestKey, Show, Seller, Waiter, DoorStaff, TicketKeys,
-            Subscription, ServiceToken, Mail, AuditEntry, Treasury, Organisation, Production>(
-      type, schema, payload, bytes);
+            Subscription, ServiceToken, Mail, AuditEntry, Treasury, Organisation, Production,
+            Voucher, Invoicer>(type, schema, payload, bytes);
   check_command<Allocator>(type, schema, bytes);
   check_command<Delivery>(type, schema, bytes);
   check_answers(bytes);

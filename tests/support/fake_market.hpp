@@ -463,6 +463,9 @@ class FakeMarket final : public IdSource,
                  real_.ledger,
                  real_.organisations,
                  real_.productions,
+                 real_.vouchers,
+                 real_.invoices,
+                 real_.audience,
                  real_.rules};
 };
 

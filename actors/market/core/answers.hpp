@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/runtime/answers.hpp"
 
@@ -23,6 +24,12 @@ struct AggregateRow {
 };
 using OrderRow = AggregateRow<Order>;
 using TicketRow = AggregateRow<Ticket>;
+
+struct SellerPeriod {
+  UserId seller;
+  TimeMs from = 0;
+  TimeMs until = 0;  // exclusive
+};
 
 [[nodiscard]] inline tl::unexpected<Refusal> rejected_as(Rejection why, std::string detail = {}) {
   return tl::unexpected(Refusal{why, 0, std::move(detail)});

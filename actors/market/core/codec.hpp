@@ -141,6 +141,7 @@ extern template struct Compiled<Allocator>;
 extern template struct Compiled<AuditEntry>;
 extern template struct Compiled<Delivery>;
 extern template struct Compiled<DoorStaff>;
+extern template struct Compiled<Invoicer>;
 extern template struct Compiled<Mail>;
 extern template struct Compiled<Order>;
 extern template struct Compiled<Organisation>;
@@ -154,6 +155,7 @@ extern template struct Compiled<Subscription>;
 extern template struct Compiled<Ticket>;
 extern template struct Compiled<TicketKeys>;
 extern template struct Compiled<Treasury>;
+extern template struct Compiled<Voucher>;
 extern template struct Compiled<Waiter>;
 extern template struct Compiled<WaitingRoom>;
 

@@ -12,7 +12,8 @@ namespace usher {
 
 std::string money_prefix(MoneyList list, const UserId& payee) {
   const std::string prefix(1, static_cast<char>(list));
-  return list == MoneyList::of_payee ? prefix + owner_prefix(payee) : prefix;
+  return list == MoneyList::of_payee || list == MoneyList::at_counter ? prefix + owner_prefix(payee)
+                                                                      : prefix;
 }
 
 void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows) {
@@ -32,6 +33,7 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
       if (dispute.status <= Dispute::Status::open)
         add(MoneyList::disputes, dispute.answer_by.value_or(dispute.changed_at));
     if (balances[LedgerAccount::held] != 0 && books.hold) add(MoneyList::held, payment.at);
+    if (balances[LedgerAccount::counter_owed] != 0) add(MoneyList::at_counter, payment.at);
     const bool may_be_at_risk = books.resale || !payment.disputes.empty();
     if (!books.needs_review &&
         (payee_owes || (may_be_at_risk && share_at_risk(order, payment) != Money{})))

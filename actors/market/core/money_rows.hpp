@@ -10,16 +10,17 @@
 
 namespace usher {
 
-// Persisted: never renumber. The key continues with the payee for `of_payee`, and then with a time
-// and the order's id. The earliest comes first.
+// Persisted: never renumber. The key continues with the payee for `of_payee` and `at_counter`, and
+// then with a time and the order's id. The earliest comes first.
 enum class MoneyList : std::uint8_t {
-  debts = 1,     // a buyer is owed money, the payee owes some, or the order needs a review
-  disputes = 2,  // open ones and inquiries, by the deadline for the answer
-  held = 3,      // proceeds that are not released, by the time of the payment
-  of_payee = 4,  // the payee owes money, or has released money at risk
-  stranded = 5,  // a ticket came back to a closed account
+  debts = 1,       // a buyer is owed money, the payee owes some, or the order needs a review
+  disputes = 2,    // open ones and inquiries, by the deadline for the answer
+  held = 3,        // proceeds that are not released, by the time of the payment
+  of_payee = 4,    // the payee owes money, or has released money at risk
+  stranded = 5,    // a ticket came back to a closed account
+  at_counter = 6,  // the payee owes a buyer money at the box office
 };
-constexpr MoneyList last_of(MoneyList) { return MoneyList::stranded; }
+constexpr MoneyList last_of(MoneyList) { return MoneyList::at_counter; }
 
 [[nodiscard]] std::string money_prefix(MoneyList list, const UserId& payee);
 void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows);

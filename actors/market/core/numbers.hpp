@@ -69,9 +69,16 @@ enum class RecordType : std::uint16_t {
   show_taken_down = 106,
   show_seats_marked = 107,
   show_followed = 108,
+  show_announced = 109,
   production_changed = 120,
   production_dates_added = 121,
   production_date_finished = 122,
+  voucher_defined = 130,
+  voucher_reserved = 131,
+  voucher_settled = 132,
+  invoicer_details_set = 140,
+  invoicer_issued = 141,
+  invoicer_batch_finished = 142,
   order_ticket_resold = 200,
   order_called_off = 201,
   order_deadline_moved = 202,
@@ -85,6 +92,11 @@ enum class RecordType : std::uint16_t {
   account_details_set = 211,
   account_details_erased = 212,
   account_closing_finished = 213,
+  order_seats_moved = 214,
+  order_message_sent = 215,
+  order_contact_set = 216,
+  order_contact_erased = 217,
+  order_document_issued = 218,
   organisation_founded = 220,
   organisation_renamed = 221,
   organisation_member_set = 222,
@@ -119,7 +131,9 @@ using ShopStreams = StreamTable<
               RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
               RecordType::order_called_off, RecordType::order_deadline_moved,
               RecordType::order_show_changed, RecordType::order_books_changed,
-              RecordType::order_payment_adopted>,
+              RecordType::order_payment_adopted, RecordType::order_seats_moved,
+              RecordType::order_message_sent, RecordType::order_contact_set,
+              RecordType::order_contact_erased, RecordType::order_document_issued>,
     StreamRow<struct Account, struct AccountKey, 'a', RecordType::account_signed_up,
               RecordType::account_signed_out, RecordType::account_updated,
               RecordType::account_details_set, RecordType::account_details_erased,
@@ -142,8 +156,12 @@ using ShopStreams = StreamTable<
     StreamRow<struct Show, ShowId, 'h', RecordType::show_created, RecordType::show_edited,
               RecordType::show_plan_piece_stored, RecordType::show_plan_adopted,
               RecordType::show_moved, RecordType::show_cancellation_finished,
-              RecordType::show_taken_down, RecordType::show_seats_marked,
-              RecordType::show_followed>,
+              RecordType::show_taken_down, RecordType::show_seats_marked, RecordType::show_followed,
+              RecordType::show_announced>,
+    StreamRow<struct Voucher, VoucherId, 'c', RecordType::voucher_defined,
+              RecordType::voucher_reserved, RecordType::voucher_settled>,
+    StreamRow<struct Invoicer, Id<struct InvoicerTag>, 'i', RecordType::invoicer_details_set,
+              RecordType::invoicer_issued, RecordType::invoicer_batch_finished>,
     StreamRow<struct Production, ProductionId, 'P', RecordType::production_changed,
               RecordType::production_dates_added, RecordType::production_date_finished>,
     StreamRow<struct Organisation, OrganisationId, 'O', RecordType::organisation_founded,
@@ -182,6 +200,7 @@ enum class View : std::uint8_t {
   shows_by_seller = 21,        // seller, show id by time
   shows_taken_down = 22,       // show id
   productions_by_seller = 23,  // seller, production id by time
+  vouchers_by_seller = 24,     // seller, created_at, voucher id
   outbox = 40,                 // lane, due time, mail id; only mail without an outcome
   audit_log = 41,              // entry id by time
   failed_mail = 42,            // time of the failure, mail id
@@ -194,6 +213,10 @@ enum class View : std::uint8_t {
   waiters_by_buyer = 53,         // buyer, joined_at, waiter id; those who wait and have a joined_at
   money_lists = 54,              // MoneyList, then see money_rows.hpp
   open_steps = 55,               // payee; those with a payout step that is not finished
+  orders_to_bill = 56,           // seller, time of the payment, order id
+  // These two have the seller, a time, the order's id and an index: see core/seller_rows.hpp.
+  documents = 57,
+  counter_movements = 58,
   positions = 0xf0,  // service, name; kept by a rebuild, because no record gives it again
 };
 
@@ -225,6 +248,7 @@ struct QueryNumber {
     awaited_shows = 36,
     productions_of_seller = 37,
     model_plan_piece = 38,
+    vouchers_of_seller = 39,
     account_of = 40,
     outbox_lane = 41,
     outbox_sizes = 42,
@@ -240,6 +264,11 @@ struct QueryNumber {
     ledger_lines = 54,
     show_orders = 55,
     open_steps = 56,
+    orders_to_bill = 60,
+    documents = 61,
+    counter_movements = 62,
+    found_orders = 63,
+    addresses = 64,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

@@ -64,7 +64,8 @@ struct MarketGauges : Gauges {
   RunningTotals* totals = nullptr;  // likewise
   std::function<void(const AccountKey&)> check_closing;             // likewise, for accounts
   std::function<void(const OrderId&, const UserId&)> check_holder;  // for orders
-  std::function<void(const ProductionId&)> update_dates;            // and for productions
+  std::function<void(const ProductionId&)> update_dates;            // for productions
+  std::function<void(const VoucherId&)> check_uses;                 // and for vouchers
 };
 
 }  // namespace usher

@@ -1,6 +1,7 @@
 #include "actors/market/core/rows.hpp"
 
 #include "actors/market/core/money_rows.hpp"
+#include "actors/market/core/seller_rows.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {
@@ -65,8 +66,9 @@ std::string reference_prefix(const std::string& reference) {
 }
 
 std::vector<std::string> references_of(const Order::Payment& payment) {
-  // No webhook is about a plain sandbox charge.
-  if (payment.terms == PaymentTerms{} || payment.terms == PaymentTerms{PaymentMode::sandbox})
+  // No webhook is about a plain sandbox charge, or a sale at the box office.
+  if (payment.counter() || payment.terms == PaymentTerms{} ||
+      payment.terms == PaymentTerms{PaymentMode::sandbox})
     return {};
   std::vector<std::string> references{payment.id.hex()};
   if (!payment.intent.id.empty()) references.push_back(payment.intent.id);
@@ -84,7 +86,10 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
   add_money_rows(id, state, rows);
   if (state.status != Order::Status::complete) return rows;
-  if (state.show) rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
+  if (state.show) {
+    rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
+    add_seller_rows(id, state, rows);
+  }
   const TicketReturn* returned = state.find_return(state.ticket.id);
   if (const UserId* payee = state.payee()) {
     ByteWriter by_payee;

@@ -1,6 +1,7 @@
 // Secrets as they stand on the disk: by AES-256-GCM, under a key that follows from the node's own.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,5 +18,14 @@ namespace usher {
 
 // HMAC-SHA256.
 [[nodiscard]] std::string hmac_of(std::string_view key, std::string_view text);
+
+// The id of something that its owner and its name identify. Stored: never change it.
+template <class AnId>
+[[nodiscard]] AnId id_from_hash(std::string_view owner, std::string_view name) {
+  const std::string hash = hmac_of(owner, name);
+  typename AnId::Bytes bytes{};
+  for (std::size_t i = 0; i < bytes.size(); ++i) bytes[i] = static_cast<std::uint8_t>(hash.at(i));
+  return AnId{bytes};
+}
 
 }  // namespace usher

@@ -64,6 +64,15 @@ activity::Step require_nothing_on_sale(Invocation call, UserId seller) {
   co_return done;
 }
 
+activity::Step erase_contact(Invocation call, UserId /*buyer*/, OrderRow order) {
+  if (!order.state.contact) co_return std::monostate{};
+  const Order::Command erase = Order::SetContact{};
+  const auto erased =
+      co_await task_of(call.market.orders, &OrderService::ask, order.id, erase, call.ask_options());
+  if (!erased) co_return tl::unexpected{erased.error()};
+  co_return std::monostate{};
+}
+
 // A payment and its mail are one commit, so the orders are read before the outbox.
 activity::Step require_delivered(Invocation call, UserId user) {
   const auto ended = co_await activity::each_order(call, user, require_ended);
@@ -112,6 +121,7 @@ Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
   const DurationMs past_grace_ms = call.market.now() - state.closing->grace_until;
   auto done = co_await stop_late_activity(call, state.user);
   if (done) done = co_await activity::leave_organisations(call, state.user, stop_late_activity);
+  if (done) done = co_await activity::each_order(call, state.user, account_closing::erase_contact);
   // The address does not outlast the mail, even if nothing works off the outbox.
   if (done && !state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
     done = co_await account_closing::require_delivered(call, state.user);

@@ -15,6 +15,7 @@ using OrderId = Id<struct OrderTag>;
 using PaymentId = Id<struct PaymentTag>;
 using ShowId = Id<struct ShowTag>;  // its tickets have its slot
 using ProductionId = Id<struct ProductionTag>;
+using VoucherId = Id<struct VoucherTag>;
 using OrganisationId = Id<struct OrganisationTag>;  // in hex, it is the id of a seller
 
 // Who signed in. Any text: existing suites forge sessions for users that never signed up.

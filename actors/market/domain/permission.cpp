@@ -18,6 +18,9 @@ bool role_allows(MemberRole role, Action action) {
     case Action::manage_listing:
     case Action::manage_show:
       return role == MemberRole::owner || role == MemberRole::manager || role == MemberRole::editor;
+    case Action::sell_at_counter:
+      return role != MemberRole::editor && role != MemberRole::door;
+    case Action::manage_invoices:
     case Action::cancel_show:
     case Action::refund_sale:
     case Action::manage_staff_links:

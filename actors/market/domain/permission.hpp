@@ -48,8 +48,10 @@ enum class Action {
   view_sale,  // one order, or the sales of a show
   end_hold,   // cancel a buyer's unpaid order
   refund_sale,
-  view_money,      // totals, balance and statements
-  manage_payouts,  // the account that the money goes to
+  sell_at_counter,  // also refund such a sale, move a buyer, and read the cash report
+  manage_invoices,  // the details that they carry
+  view_money,       // totals, balance and statements
+  manage_payouts,   // the account that the money goes to
   view_members,
   manage_members,  // also the name, invitations and API keys
   refund_resale,   // the owner is a reseller who is paid by payout

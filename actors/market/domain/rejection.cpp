@@ -128,6 +128,22 @@ std::string_view name_of(Rejection rejection) {
       return "invalid_invitation";
     case Rejection::seller_not_approved:
       return "seller_not_approved";
+    case Rejection::resale_used:
+      return "resale_used";
+    case Rejection::unknown_code:
+      return "unknown_code";
+    case Rejection::invalid_code:
+      return "invalid_code";
+    case Rejection::code_used_up:
+      return "code_used_up";
+    case Rejection::code_exists:
+      return "code_exists";
+    case Rejection::seat_not_movable:
+      return "seat_not_movable";
+    case Rejection::contact_not_changeable:
+      return "contact_not_changeable";
+    case Rejection::too_many_messages:
+      return "too_many_messages";
   }
   return "unknown";
 }

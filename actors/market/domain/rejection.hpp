@@ -77,7 +77,16 @@ enum class Rejection : std::uint16_t {
   last_owner,
   invalid_invitation,
   seller_not_approved,
+  // refunds, codes, the box office and the audience
+  resale_used,
+  unknown_code,
+  invalid_code,  // it exists, but not for this order or this time
+  code_used_up,
+  code_exists,
+  seat_not_movable,
+  contact_not_changeable,
+  too_many_messages,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::seller_not_approved; }
+constexpr Rejection last_of(Rejection) { return Rejection::too_many_messages; }
 
 }  // namespace usher

@@ -24,6 +24,7 @@ enum class ReminderName : std::uint8_t {
   check_holders = 12,  // a ticket came back: find out whether its holder still has an account
   invitation = 13,     // an invitation to an organisation expires
   update_dates = 22,   // a production has changed: go on until all its shows have followed
+  check_uses = 23,     // a code has reserved uses: find out how their orders ended
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
@@ -31,7 +32,8 @@ enum class ReminderName : std::uint8_t {
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
   return name != ReminderName::expire && name != ReminderName::recheck &&
          name != ReminderName::release && name != ReminderName::closing &&
-         name != ReminderName::check_holders && name != ReminderName::invitation;
+         name != ReminderName::check_holders && name != ReminderName::invitation &&
+         name != ReminderName::check_uses;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

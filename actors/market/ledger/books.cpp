@@ -1,9 +1,9 @@
 #include "actors/market/ledger/books.hpp"
 
 #include <algorithm>
-#include <atomic>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/task_group.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -16,28 +16,6 @@ namespace book_cases {
 namespace {
 
 constexpr std::size_t orders_at_once = 64;
-
-// Runs the tasks concurrently. Answers with their number, or with one of their failures.
-Task<std::size_t> all_of(std::vector<Task<Seen<Order>>> tasks) {
-  struct Progress {
-    std::vector<Answered<Seen<Order>>> answers;
-    std::atomic<std::size_t> left;
-  };
-  return Task<std::size_t>{[tasks = std::move(tasks)](const Callback<std::size_t>& done) mutable {
-    if (tasks.empty()) return done(std::size_t{0});
-    const auto progress = std::make_shared<Progress>();
-    progress->answers.resize(tasks.size());
-    progress->left = tasks.size();
-    for (std::size_t i = 0; i < tasks.size(); ++i)
-      tasks[i]([progress, i, done](Answered<Seen<Order>> answer) {
-        progress->answers[i] = std::move(answer);
-        if (--progress->left > 0) return;
-        for (const auto& each : progress->answers)
-          if (!each) return done(tl::unexpected{each.error()});
-        done(progress->answers.size());
-      });
-  }};
-}
 
 Task<std::monostate> require_reconciled(Invocation call) {
   const auto waits = co_await awaits_reconciliation(call);
@@ -71,6 +49,7 @@ bool would_change(const Order::State& order, Order::Instruction instruction, Tim
 
 Task<Seen<Order>> refund_order(Invocation call, OrderId id, RefundRequest request) {
   Market& market = call.market;
+  request.member = call.caller.user.value_or(UserId{});
   if (all_nodes_read_release_0_4() && !request.void_reason) {
     const auto known = co_await book_cases::require_reconciled(call);
     if (!known) co_return tl::unexpected{known.error()};
@@ -108,7 +87,7 @@ Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction
     for (const OrderRow& row : page->rows)
       if (book_cases::would_change(row.state, instruction, call.market.now()))
         tasks.push_back(book_cases::instruct(call, row.id, instruction));
-    const auto told = co_await book_cases::all_of(std::move(tasks));
+    const auto told = co_await usher::all_of(std::move(tasks));
     if (!told) co_return told;
     changed += *told;
     wanted.after = page->next;
@@ -124,7 +103,7 @@ Task<std::size_t> open_old_books(Invocation call) {
     if (ids->empty()) co_return opened;
     std::vector<Task<Seen<Order>>> tasks;
     for (const OrderId& id : *ids) tasks.push_back(book_cases::open_books(call, id));
-    const auto count = co_await book_cases::all_of(std::move(tasks));
+    const auto count = co_await usher::all_of(std::move(tasks));
     if (!count) co_return count;
     opened += *count;
   }

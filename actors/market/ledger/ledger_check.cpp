@@ -55,7 +55,7 @@ void check_ledger(const ReplayedStates<Ticket>& tickets, const ReplayedStates<Or
           if (const auto ticket = tickets.find(stream_of(line.ticket)); ticket != tickets.end())
             due.minor += due_back(id, order, line, ticket->second.state).minor;
       }
-      const SaleAmounts back = Balances{posted}.sale_amounts();
+      const SaleAmounts back = Balances{posted}.amounts_with_counter();
       if (back.refunded.minor + back.charged_back.minor + back.owed.minor < due.minor)
         fault("has left its buyer without the ticket, the money or a claim");
     }

@@ -31,7 +31,7 @@ class LedgerService {
   void open_steps(PageRequest page, Callback<Page<AggregateRow<Seller>>> done) const;
   // Some of the orders whose books are not opened yet.
   void unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const;
-  // `payee` is for MoneyList::of_payee.
+  // `payee` is for MoneyList::of_payee and MoneyList::at_counter.
   void orders_in(MoneyList list, UserId payee, PageRequest page,
                  Callback<Page<OrderRow>> done) const;
   void paid_orders_of(ShowId show, PageRequest page, Callback<Page<OrderRow>> done) const;

@@ -266,7 +266,7 @@ void GatewayLedger::note_payment(const Order::Payment& payment) {
 
 PaymentDifferences GatewayLedger::compare(const OrderId& id, const Order::State& order) {
   PaymentDifferences found;
-  if (order.is_free()) return found;
+  if (order.is_free() || order.counter()) return found;
   for (const Order::Payment& payment : order.payments) {
     if (payment.mode() != scope_.mode && payment.mode() != PaymentMode::unrecorded) continue;
     note_payment(payment);

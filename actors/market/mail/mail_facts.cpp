@@ -73,6 +73,9 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
     if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
     if (show) facts.show = *std::move(show);
   }
+  if (request.kind == MailKind::message && facts.show &&
+      request.quantity <= facts.show->messages.size())
+    facts.message = facts.show->messages.at(request.quantity - 1);
   const bool is_offer = request.kind == MailKind::waiting_list_offer;
   if (!carries_tickets(request.kind) && !is_offer) co_return facts;
   if (facts.show && facts.show->is_cancelled) {

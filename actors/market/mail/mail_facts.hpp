@@ -16,6 +16,7 @@ struct MailFacts {
   std::vector<PrintedTicket> tickets;  // to attach
   Overtaken overtaken = Overtaken::no;
   OrderNow order;
+  std::optional<ShowMessage> message;  // unless a takedown has removed it
 };
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency);

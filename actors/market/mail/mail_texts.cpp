@@ -1,5 +1,6 @@
 #include "actors/market/mail/mail_texts.hpp"
 
+#include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/mail/mime.hpp"
 #include "actors/market/shows/local_time.hpp"
 
@@ -72,7 +73,11 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
   const auto link = [&](const std::string& path) {
     return (show ? "\n" + occasion_lines(*show) : "") + url(path);
   };
-  const std::string order_link = link("/orders/" + request.about);
+  // A guest has bought at the box office, and has neither an order page nor a wallet.
+  const bool is_guest = order_of_guest(request.to).has_value();
+  const std::string show_page = "/shows/" + details.show_id;
+  const std::string wallet = is_guest ? show_page : "/wallet";
+  const std::string order_link = link(is_guest ? show_page : "/orders/" + request.about);
   const std::string seller =
       details.organisation.empty() ? "" : "?organisation=" + details.organisation;
 
@@ -104,6 +109,10 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
         return {"Ticket taken back: " + title,
                 "A free ticket for " + quoted + " was taken back, and its code no longer works.\n" +
                     order_link};
+      if (is_guest)
+        return {"Refund: " + title, details.amount + " for " + quoted +
+                                        " was paid back at the box office.\n" +
+                                        validity_line(details.order) + order_link};
       return {"Refund: " + title,
               details.amount + " for " + quoted +
                   (request.by_operator
@@ -126,9 +135,9 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   url("/sales" + seller)};
     case MailKind::show_cancelled:
       return {"Cancelled: " + title,
-              quoted +
-                  " has been cancelled, and its tickets are no longer valid.\nPaid tickets are "
-                  "refunded to the card that bought them.\n" +
+              quoted + " has been cancelled, and its tickets are no longer valid.\n" +
+                  (is_guest ? "Bring paid tickets to the box office to get your money back.\n"
+                            : "Paid tickets are refunded to the card that bought them.\n") +
                   link(details.is_taken_down ? "/orders" : "/shows/" + request.about)};
     case MailKind::waiting_list_offer:
       return {"Offer from the waiting list: " + title,
@@ -153,7 +162,7 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   (details.has_pdf ? "Your tickets stay valid. The attached PDF has the new "
                                      "details and the same codes.\n"
                                    : "") +
-                  url("/wallet")};
+                  url(wallet)};
     case MailKind::hold_ended:
       return {"Reservation cancelled: " + title,
               std::string{request.by_operator ? "The shop" : "The seller"} +
@@ -216,6 +225,20 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   ".\nOpen this link, and sign in or create an account:\n" +
                   url("/join#token=" + details.token) + "\nIt works once, until " + until +
                   ". If you do not know the sender, ignore this mail.\n"};
+    case MailKind::seats_moved:
+      return {"New seats: " + title, "The box office has given you other seats for " + quoted +
+                                         ".\nThe codes of the old seats no longer work.\n" +
+                                         attachment + link(wallet)};
+    case MailKind::message: {
+      const ShowMessage message = details.message.value_or(ShowMessage{});
+      const std::string sender = details.organizer.empty()
+                                     ? "The seller"
+                                     : single_line(details.organizer, title_characters_max);
+      return {single_line(message.subject, title_characters_max) + " (" + name + ")",
+              message.text + "\n\n" + sender +
+                  " sent this message to everybody with a ticket for " + quoted + ".\n" +
+                  link(show_page)};
+    }
     case MailKind::transfer_sent:
       break;
   }

@@ -7,6 +7,7 @@
 
 #include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/shows/show_message.hpp"
 
 namespace usher {
 
@@ -37,6 +38,9 @@ struct MailDetails {
   Overtaken overtaken = Overtaken::no;
   OrderNow order = {};
   std::string organisation = {};  // its id, if the mail is to its owner
+  std::string show_id = {};
+  std::string organizer = {};
+  std::optional<ShowMessage> message = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -202,6 +202,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!recipient) co_return tl::unexpected{recipient.error()};
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
   if (!facts) co_return tl::unexpected{facts.error()};
+  if (request.kind == MailKind::message && !facts->message)
+    co_return finished(MailOutcome::obsolete);
   if (recipient->email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
   if (recipient->email.empty())
     co_return failed(MailOutcome::rejected,
@@ -249,6 +251,9 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     details.occasion = facts.show->occasion;
     details.is_taken_down = facts.show->is_taken_down;
     details.former = facts.show->former;
+    details.show_id = facts.show->id.hex();
+    details.organizer = facts.show->organizer;
+    details.message = facts.message;
     // The recipient knows the show by the title that was removed.
     if (facts.show->is_taken_down) details.occasion->title = request.title;
   }

@@ -8,10 +8,9 @@ namespace usher {
 PrinterPool::PrinterPool(std::size_t workers, std::size_t queue_max)
     : waiting_({.at_once = workers, .queue_max = queue_max}), workers_(workers) {}
 
-void PrinterPool::print(const UserId& user, std::vector<PrintedTicket> tickets,
-                        Callback<std::string> done) {
+void PrinterPool::print(const UserId& user, Printout content, Callback<std::string> done) {
   std::unique_lock lock{mutex_};
-  const auto refused = waiting_.push(user.text, {std::move(tickets), std::move(done)});
+  const auto refused = waiting_.push(user.text, {std::move(content), std::move(done)});
   lock.unlock();
   // A refusal leaves the number of waiting jobs as it was, and each of them has a task.
   if (refused) return refused->done(failed_with(Failure::overloaded));
@@ -22,7 +21,10 @@ void PrinterPool::print_next() {
   std::unique_lock lock{mutex_};
   const Job job = waiting_.next().value();
   lock.unlock();
-  std::string pdf = is_stopping_ ? "" : ticket_pdf(job.tickets);
+  if (is_stopping_) return job.done(failed_with(Failure::unavailable));
+  const auto* document = std::get_if<PrintedDocument>(&job.content);
+  std::string pdf = document ? document_pdf(*document)
+                             : ticket_pdf(std::get<std::vector<PrintedTicket>>(job.content));
   if (pdf.empty()) return job.done(failed_with(Failure::unavailable));
   job.done(std::move(pdf));
 }

@@ -6,10 +6,9 @@
 #include <atomic>
 #include <mutex>
 #include <string>
-#include <vector>
 
 #include "actors/market/core/answers.hpp"
-#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/runtime/scheduling/fair_queue.hpp"
 
 namespace usher {
@@ -19,13 +18,13 @@ class PrinterPool {
   PrinterPool(std::size_t workers, std::size_t queue_max);
 
   // Any thread. If the queue is full, the newest job of the user with the most fails as overloaded.
-  void print(const UserId& user, std::vector<PrintedTicket> tickets, Callback<std::string> done);
+  void print(const UserId& user, Printout content, Callback<std::string> done);
   // Fails the waiting jobs, and returns when the running ones have finished.
   void stop();
 
  private:
   struct Job {
-    std::vector<PrintedTicket> tickets;
+    Printout content;
     Callback<std::string> done;
   };
 

@@ -49,7 +49,16 @@ Answered<Recipient> invited(const Organisation::State& organisation, const std::
   return Recipient{invitation->email, {mailbox_name(invitation->email)}, {}};
 }
 
+Task<Recipient> guest_for(Invocation call, OrderId id) {
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  const std::string email = order->state->contact.value_or(Contact{}).email;
+  if (email.empty()) co_return rejected_as(Rejection::not_found);
+  co_return Recipient{email, {mailbox_name(email)}, {}};
+}
+
 Task<Recipient> user_for(Invocation call, MailRequest request) {
+  if (const auto order = order_of_guest(request.to)) co_return co_await guest_for(call, *order);
   const auto found =
       co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
   const auto about = OrderId::parse(request.about);

@@ -11,9 +11,9 @@
 namespace usher {
 
 struct Recipient {
-  std::string email;              // empty if a closing has erased it
-  Email name;                     // the normalised address
-  Account::State account;         // empty if a restore has lost it, and for an invitation
+  std::string email;       // empty if a closing has erased it
+  Email name;              // the normalised address
+  Account::State account;  // empty if a restore has lost it, for a guest, and for an invitation
   std::string organisation = {};  // its id, if the recipient gets the mail as its owner
 };
 

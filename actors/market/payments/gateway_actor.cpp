@@ -235,6 +235,7 @@ class Gateway {
   void on(const OrderId&, const Order::TellSeats&) {}
   void on(const OrderId&, const Order::AskClearing&) {}
   void on(const OrderId&, const Order::CheckHolder&) {}
+  void on(const OrderId&, const Order::TellVoucher&) {}
   void on(const OrderId&, const Order::GatewayCall&) {}  // the scheduler's
 
   void ask_for(Question question) {

@@ -137,6 +137,7 @@ Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest reque
       !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
     co_return rejected_as(Rejection::not_owner);
   if (sale->order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
+  if (sale->order.state->counter()) command.member = request.member;
 
   const TimeMs next = kept.seen_at(market_.now());
   if (!all_nodes_read_release_0_4() && options_.payouts) {
@@ -169,7 +170,7 @@ void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline
     const Order::Payment* found = seen->state->find_payment(payment.payment);
     if (!found) return done(rejected_as(Rejection::not_found));
     const auto endpoint = read_for(*found, topic);
-    if (!endpoint || seen->state->is_free()) return done(seen);
+    if (!endpoint || seen->state->is_free() || found->counter()) return done(seen);
     // The books decide what a refund or a dispute means, and name the payee who is told.
     const bool lacks_books =
         !found->books ||

@@ -10,6 +10,7 @@
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 
 namespace usher {
@@ -76,10 +77,30 @@ Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal
                                                                                 : order.error()};
 }
 
+// A repeated request finds its order, even if that has used the code up.
+Task<PlacedOrder> allocate(Invocation call, ShowId show, Allocator::Hold hold,
+                           std::optional<FoundCode> code) {
+  const OrderId id = hold.order;
+  const UserId buyer = hold.buyer;
+  auto holding = code ? hold_with_code(call, show, std::move(hold), *code)
+                      : task_of(call.market.allocation, &AllocationService::allocate, show,
+                                Allocator::Command{std::move(hold)}, call.deadline());
+  const auto held = co_await holding;
+  if (held)
+    co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
+  if (!code || !std::holds_alternative<Rejection>(held.error().why))
+    co_return tl::unexpected{held.error()};
+  const auto known = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (known && known->state->buyer == buyer) co_return PlacedOrder{id, *known};
+  const bool has_failed = !known && std::holds_alternative<Failure>(known.error().why);
+  co_return tl::unexpected{has_failed ? known.error() : held.error()};
+}
+
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   Market& market = call.market;
   const ShowId show = checkout.wanted.show_id();
-  if (!is_resale) {
+  const bool queues = !is_resale && !(checkout.code && checkout.code->opens_presale(market.now()));
+  if (queues) {
     const auto admitted = co_await market.rooms.require_admission(call, show, checkout.queue_token);
     if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
       co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
@@ -90,13 +111,10 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
   const auto claimed = co_await claim(market, checkout.once, drawn.bytes());
   if (!claimed) co_return tl::unexpected{claimed.error()};
   const OrderId id{claimed->id};
-  Allocator::Command hold =
-      Allocator::Hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
-  const auto held = co_await task_of(market.allocation, &AllocationService::allocate, show,
-                                     std::move(hold), call.deadline());
-  if (!held) co_return tl::unexpected{held.error()};
-  if (!is_resale) market.rooms.note_order_placed(call, show);
-  co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
+  Allocator::Hold hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
+  auto placed = co_await allocate(call, show, std::move(hold), checkout.code);
+  if (placed && queues) market.rooms.note_order_placed(call, show);
+  co_return placed;
 }
 
 // The ticket of a seat that nobody has held yet does not exist.
@@ -167,6 +185,20 @@ void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs ho
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
   if (!HoldLimits::are_on(call.market.rules)) return hold_places(call, std::move(checkout));
   return hold_within_limits(call, std::move(checkout));
+}
+
+Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter) {
+  const ShowId show = checkout.wanted.show_id();
+  const auto allowed = co_await show_summary_for(call, Action::sell_at_counter, show);
+  if (!allowed) co_return tl::unexpected{allowed.error()};
+  const OrderId drawn = call.market.ids.new_order_id(show.slot());
+  const auto claimed = co_await claim(call.market, checkout.once, drawn.bytes());
+  if (!claimed) co_return tl::unexpected{claimed.error()};
+  const OrderId id{claimed->id};
+  Allocator::Hold hold{id, guest_of(id), std::move(checkout.wanted.items), checkout.hold_ms};
+  counter.sale.member = call.caller.user.value_or(UserId{});
+  hold.counter = std::move(counter);
+  co_return co_await allocate(call, show, std::move(hold), checkout.code);
 }
 
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/codes/code_uses.hpp"
 #include "actors/market/core/once.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
@@ -26,6 +27,7 @@ void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs ho
 struct OrderRequest {
   std::optional<ShowId> show;     // if absent, every item names its ticket
   std::vector<WantedItem> items;  // 1 to Order::tickets_max tickets
+  std::string code = {};          // as typed; then `show` is set
 
   // Such a ticket may also be standalone or on resale.
   [[nodiscard]] bool names_one_ticket() const {
@@ -41,7 +43,8 @@ struct Checkout {
   DurationMs hold_ms = 0;
   MadeOnce once;
   std::string queue_token = {};
-  bool wants_whole_order = false;  // instead of a Reservation, at the cost of a read
+  bool wants_whole_order = false;      // instead of a Reservation, at the cost of a read
+  std::optional<FoundCode> code = {};  // what find_code() has made of `wanted.code`
 };
 
 struct PlacedOrder {
@@ -49,9 +52,12 @@ struct PlacedOrder {
   std::variant<Reservation, Seen<Order>> order;
 };
 
-// A show's places need admission by its waiting room, unless they are on resale. That and the
-// buyer's HoldLimits do not apply if the request repeats a placed order.
+// A show's places need admission by its waiting room, unless they are on resale or in a presale.
+// That and the buyer's HoldLimits do not apply if the request repeats a placed order.
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
+// For a member who may sell at the counter. The buyer is a guest. `once` and `code` are used as in
+// place_order.
+Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter);
 // Needs admission too, so that the list is no way past the waiting room.
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
                                         std::uint64_t quantity, std::string queue_token);

@@ -8,6 +8,7 @@
 namespace usher {
 
 Action OrderSale::refund_action() const {
+  if (order.state->counter()) return Action::sell_at_counter;
   const auto& resale = order.state->resale;
   return resale && resale->by_payout ? Action::refund_resale : Action::refund_sale;
 }

@@ -1,6 +1,8 @@
 // What follows from an order's events: rows, effects, reminders and mail.
 #include <algorithm>
+#include <set>
 
+#include "actors/market/codes/voucher_hosting.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/options.hpp"
@@ -106,6 +108,24 @@ bool keeps_a_ticket(const Order::State& order) {
   });
 }
 
+std::string guests_address(const Order::State& order) {
+  return order.contact ? order.contact->email : std::string{};
+}
+
+void tell_holders(MailBatch& mail, const OrderId& id, const std::string& title,
+                  const Order::Event& event) {
+  if (const auto* changed = std::get_if<Order::ShowChanged>(&event))
+    mail.add({MailKind::show_changed, changed->holder, id.hex(), title});
+  if (const auto* sent = std::get_if<Order::MessageSent>(&event))
+    mail.add({MailKind::message, sent->message.holder, id.hex(), title, {}, sent->message.number});
+  const auto* moved = std::get_if<Order::SeatsMoved>(&event);
+  if (!moved) return;
+  std::set<UserId> told;
+  for (const SeatMove& move : moved->moves)
+    if (told.insert(move.holder).second)
+      mail.add({MailKind::seats_moved, move.holder, id.hex(), title});
+}
+
 }  // namespace
 
 std::optional<ReminderKey> Hosted<Order>::clears_reminder(const Order::Event& event) {
@@ -118,6 +138,7 @@ std::optional<ReminderKey> Hosted<Order>::clears_reminder(const Order::Event& ev
 void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                            const Order::State* before, const std::vector<Order::Event>& events,
                            const Order::State& order, Derived& out) {
+  if (order.buyer.text.starts_with(guest_prefix) && guests_address(order).empty()) return;
   MailBatch mail{context, out};
   const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
@@ -152,8 +173,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
       mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});
     if (std::holds_alternative<Order::CalledOff>(event) && order.show && keeps_a_ticket(*before))
       mail.add({MailKind::show_cancelled, order.buyer, order.show->id.hex(), title});
-    if (const auto* changed = std::get_if<Order::ShowChanged>(&event))
-      mail.add({MailKind::show_changed, changed->holder, id.hex(), title});
+    tell_holders(mail, id, title, event);
     if (const auto* ended = std::get_if<Order::Cancelled>(&event)) {
       MailRequest request{MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity};
       if (ended->reason == Order::Reason::by_operator) request.by_operator = true;
@@ -166,6 +186,9 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const UserId* payee = payee_of(order, paid->id))
       for (const Dispute& dispute : paid->disputes)
         tell_of_dispute(mail, id, *before, *payee, dispute);
+  if (before->captured_payment() && guests_address(*before) != guests_address(order) &&
+      !order.is_called_off && keeps_a_ticket(order))
+    mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   tell_of_refunds(mail, id, *before, order);
 }
@@ -184,6 +207,8 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
   if (const auto* check = std::get_if<Order::CheckHolder>(&effect))
     return static_cast<const MarketGauges&>(outbox.runtime().gauges)
         .check_holder(id, check->holder);
+  if (const auto* tell = std::get_if<Order::TellVoucher>(&effect))
+    return outbox.tell<Voucher>(tell->voucher, Voucher::Settle{tell->attempt, tell->is_used});
   AskGateway ask{id, effect};
   if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
   if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;

@@ -21,6 +21,7 @@ struct RefundRequest {
   bool by_holder = false;            // set by give_back, which has checked who asks
   std::optional<Money> amount = {};  // instead of tickets, which stay valid unless nothing is left
   std::optional<std::string> void_reason = {};  // voids the tickets without a refund
+  UserId member = {};                           // set by refund_order, for the box office's report
 };
 
 struct PaymentLocation {

@@ -22,6 +22,8 @@ void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& befor
   const bool is_undone = after.resales.size() < before.resales.size();
   const bool is_taken_back =
       is_undone || !after.sale() || (after.sale()->order == sale.order && after.sale()->voided);
+  const auto* released = std::get_if<Ticket::Released>(&events.back());
+  if (released && released->is_move) return;  // the order tells of the new seat
   if (sale.transferred && before.valid_code() && is_taken_back)
     mail.add({MailKind::ticket_voided, *sale.holder, id.hex(), title});
   for (const Ticket::Event& event : events) {
@@ -102,7 +104,7 @@ void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
       mail.add(
           {MailKind::sale, listing.owner, sold->order.hex(), listing.title, sold->listing.price});
     const auto* reissued = Ticket::change_in<Ticket::Reissued>(event);
-    if (reissued && reissued->from != reissued->to) {
+    if (reissued && reissued->from != reissued->to && !reissued->is_move) {
       mail.add({MailKind::transfer_received, reissued->to, id.hex(), listing.title});
       mail.add({MailKind::transfer_sent, reissued->from, id.hex(), listing.title});
     }

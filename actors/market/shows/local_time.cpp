@@ -98,6 +98,16 @@ std::string offset_time_text(TimeMs time, std::string_view zone) {
                       local_times::find_zone(zone).value_or(cctz::utc_time_zone()));
 }
 
+std::optional<TimeMs> start_of_day(std::string_view date, std::string_view zone, int days_later) {
+  constexpr std::size_t date_size = 10;
+  const auto rules = local_times::find_zone(zone);
+  const auto utc = parse_local_time(std::string{date} + "T00:00", "UTC");
+  if (!rules || !utc || date.size() != date_size) return std::nullopt;
+  const cctz::civil_day day{cctz::convert(local_times::instant(*utc), cctz::utc_time_zone())};
+  return cctz::convert(cctz::civil_second{day + days_later}, *rules).time_since_epoch().count() *
+         1000;
+}
+
 std::string readable_time(TimeMs time, std::string_view zone) {
   const auto rules = local_times::find_zone(zone);
   return cctz::format("%a %d %b %Y, %H:%M (", local_times::instant(time),

@@ -1,6 +1,7 @@
 // Wall-clock times in IANA time zones.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -19,6 +20,14 @@ namespace usher {
 [[nodiscard]] std::string local_time_text(TimeMs time, std::string_view zone);
 // "2027-06-14T19:30:00+02:00"
 [[nodiscard]] std::string offset_time_text(TimeMs time, std::string_view zone);
+// "2027-06-14"
+[[nodiscard]] inline std::string local_date_text(TimeMs time, std::string_view zone) {
+  const std::string text = offset_time_text(time, zone);
+  return text.substr(0, text.find('T'));
+}
+// The first moment of the day that is `days_later` after a date such as "2027-06-14".
+[[nodiscard]] std::optional<TimeMs> start_of_day(std::string_view date, std::string_view zone,
+                                                 int days_later = 0);
 // "Mon 14 Jun 2027, 19:30 (Europe/Berlin)"
 [[nodiscard]] std::string readable_time(TimeMs time, std::string_view zone);
 

@@ -27,7 +27,8 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .is_taken_down = show.is_taken_down.has_value(),
           .status = name_of(show.status(now)),
           .categories = std::move(categories),
-          .resale_cap_percent = details.resale_cap_percent};
+          .resale_cap_percent = details.resale_cap_percent,
+          .messages = show.messages.value_or(std::vector<ShowMessage>{})};
 }
 
 }  // namespace

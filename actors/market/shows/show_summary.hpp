@@ -9,6 +9,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -30,6 +31,7 @@ struct ShowSummary {
   std::string_view status;
   std::vector<std::string> categories;
   std::optional<std::uint64_t> resale_cap_percent;
+  std::vector<ShowMessage> messages = {};
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);

@@ -3,8 +3,10 @@
 
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/admission/admission_hosting.hpp"
+#include "actors/market/codes/voucher_hosting.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/events/delivery/subscription_hosting.hpp"
+#include "actors/market/invoices/invoicer_hosting.hpp"
 #include "actors/market/organisations/organisation_hosting.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"

@@ -8,9 +8,12 @@
 #include "actors/market/accounts/audit_log.hpp"
 #include "actors/market/accounts/caf_passwords.hpp"
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/audience/audience_service.hpp"
+#include "actors/market/codes/code_uses.hpp"
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
+#include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/listings/ticket_service.hpp"
@@ -123,6 +126,7 @@ struct Node::Impl {
     gauges.check_closing = std::bind_front(&Impl::check_closing, this);
     gauges.check_holder = std::bind_front(&Impl::look_up_holder, this);
     gauges.update_dates = std::bind_front(&Impl::resume_dates, this);
+    gauges.check_uses = std::bind_front(&Impl::settle_uses, this);
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -158,6 +162,9 @@ struct Node::Impl {
   }
   void resume_dates(const ProductionId& production) {
     update_dates(background_call(), production)([](const auto&) {});
+  }
+  void settle_uses(const VoucherId& voucher) {
+    check_uses(background_call(), voucher)([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;
@@ -210,10 +217,14 @@ struct Node::Impl {
   LedgerService ledger;
   OrganisationService organisations{queries};
   ProductionService productions{queries};
+  VoucherService vouchers{queries};
+  InvoiceService invoices{queries};
+  AudienceService audience{queries, totals};
   Market market{
-      ids,   ids,           outbox, *accounts, password_service,  audit,       *tickets,
-      shows, allocation,    rooms,  orders,    orders.payments(), declines,    *admission,
-      *feed, subscriptions, holds,  ledger,    organisations,     productions, options.rules};
+      ids,      ids,           outbox,       *accounts, password_service,  audit,       *tickets,
+      shows,    allocation,    rooms,        orders,    orders.payments(), declines,    *admission,
+      *feed,    subscriptions, holds,        ledger,    organisations,     productions, vouchers,
+      invoices, audience,      options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

@@ -15,7 +15,8 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
        {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
         ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
         ReminderName::follow_up, ReminderName::clear, ReminderName::release, ReminderName::closing,
-        ReminderName::check_holders, ReminderName::invitation, ReminderName::update_dates}) {
+        ReminderName::check_holders, ReminderName::invitation, ReminderName::update_dates,
+        ReminderName::check_uses}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,

@@ -19,7 +19,7 @@ struct TicketShop {
   static ApplicationName application() { return {"tickets", true}; }
   using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show,
                                    Waiter, TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress,
-                                   Treasury, Organisation, Production>;
+                                   Treasury, Organisation, Production, Voucher, Invoicer>;
   using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {

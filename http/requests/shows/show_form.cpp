@@ -6,10 +6,9 @@
 #include "actors/market/domain/shows/production.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
-#include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/shows/cells.hpp"
-#include "http/requests/shows/json_tree.hpp"
+#include "http/requests/shows/form_reader.hpp"
 
 namespace usher::http {
 namespace {
@@ -17,84 +16,64 @@ namespace {
 // They differ in which times move with the start.
 enum class FormOf { show, date, copy, production };
 
-class ShowFormReader {
+class ShowFormReader : FormReader {
  public:
   ShowFormReader(const JsonNode& body, const ValidationLimits& limits, FormOf kind)
-      : body_(body), limits_(limits), kind_(kind) {}
+      : FormReader(body, code::invalid_show), limits_(limits), kind_(kind) {}
 
   Validated<ShowForm> read(ShowForm form) && {
     Show::Details& show = form.details;
     read_line({"title", "Title"}, limits_.title_length_max, show.title);
     read_line({"venue", "Venue"}, ShowForm::name_length_max, show.venue);
-    const Field organizer{"organizer", "Organizer"};
-    read_text(organizer, ShowForm::name_length_max, show.organizer);
-    check_characters(organizer, show.organizer, /*is_required=*/false);
+    read_line({"organizer", "Organizer"}, ShowForm::name_length_max, show.organizer, false);
     read_address(show);
-    read_description(show.description);
+    read_lines({"description", "Description"}, ShowForm::description_length_max, show.description);
     kind_ == FormOf::production ? read_relative_times(show) : read_times(show);
     read_sale_rules(show);
-    if (const JsonNode* list = body_.find("categories")) form.categories = categories(*list);
-    if (!complaints_.empty()) return tl::unexpected{std::move(complaints_)};
+    read_tax(show);
+    read_fee(show);
+    if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(limits_);
+    if (const JsonNode* list = body_.find("categories"))
+      form.categories = categories(*list, form.categories);
     form.renames = std::move(renames_);
-    return form;
+    return finish(std::move(form));
   }
 
  private:
   using Kind = JsonNode::Kind;
-  struct Field {
-    std::string name;
-    std::string label;
-  };
-
-  void complain(const Field& field, const std::string& cause) {
-    complaints_.push_back({code::invalid_show, field.label + ' ' + cause, field.name});
-  }
-
-  static bool is_blank(const JsonNode& node) {
-    return node.kind == Kind::null || (node.kind == Kind::string && node.text.empty());
-  }
-
-  void read_text(const Field& field, std::size_t length_max, std::string& value) {
-    const JsonNode* node = body_.find(field.name);
-    if (!node) return;
-    const std::string_view text = without_blanks(node->text);
-    if (node->kind != Kind::string && node->kind != Kind::number && node->kind != Kind::null)
-      return complain(field, "must be text");
-    if (count_code_points(text) > length_max)
-      return complain(field, "must be at most " + std::to_string(length_max) + " characters");
-    value = normal_form(text);
-  }
-
-  void check_characters(const Field& field, std::string_view text, bool is_required) {
-    const auto found = fault_of_line(text);
-    if (found && found->fault != TextFault::nothing_visible)
-      complain(field, "must not contain " + code_point_name(found->character));
-    else if (is_required && (found || text.empty()))
-      complain(field, "is required");
-  }
-
-  void read_line(const Field& field, std::size_t length_max, std::string& value) {
-    const std::size_t before = complaints_.size();
-    read_text(field, length_max, value);
-    if (complaints_.size() == before) check_characters(field, value, /*is_required=*/true);
-  }
 
   void read_address(Show::Details& show) {
-    const Field field{"address", "Address"};
     std::string address = show.address.value_or("");
-    read_text(field, ShowForm::name_length_max, address);
-    check_characters(field, address, /*is_required=*/false);
+    read_line({"address", "Address"}, ShowForm::name_length_max, address, false);
     show.address.reset();
     if (!address.empty()) show.address = address;
   }
 
-  void read_description(std::string& value) {
-    const Field field{"description", "Description"};
-    read_text(field, ShowForm::description_length_max, value);
-    std::erase(value, '\r');
-    std::string line = value;
-    std::erase_if(line, [](char c) { return c == '\n' || c == '\t'; });
-    check_characters(field, line, /*is_required=*/false);
+  void read_tax(Show::Details& show) {
+    bool is_included = !show.tax || !show.tax->is_added;
+    read_flag({"taxIncluded", "TaxIncluded"}, body_.find("taxIncluded"), is_included);
+    if (const JsonNode* node = body_.find("taxRate")) {
+      show.tax.reset();
+      if (is_blank(*node)) return;
+      std::string text{trimmed(node->text, " %")};
+      std::ranges::replace(text, ',', '.');
+      const auto rate =
+          static_cast<std::uint64_t>(parse_money(text, Currency{{}, 3}).value_or(Money{-1}).minor);
+      if (rate > whole_tax_rate)
+        return complain({"taxRate", "The tax rate"},
+                        "must be a percentage from 0 to 100 with at most 3 decimals, such as 7");
+      show.tax = SalesTax{rate};
+    }
+    if (show.tax) show.tax->is_added = !is_included;
+  }
+
+  void read_fee(Show::Details& show) {
+    BookingFee fee = show.fee.value_or(BookingFee{});
+    bool is_included = !fee.is_added;
+    read_amount({"bookingFee", "The booking fee"}, limits_, fee.amount);
+    read_flag({"feeIncluded", "FeeIncluded"}, body_.find("feeIncluded"), is_included);
+    show.fee.reset();
+    if (fee.amount != Money{}) show.fee = BookingFee{fee.amount, !is_included};
   }
 
   bool read_time_zone(Show::Details& show) {
@@ -173,17 +152,6 @@ class ShowFormReader {
                                                 : moving(closes, show.sale_closes_at);
   }
 
-  std::optional<std::uint64_t> whole(const JsonNode& node, const Field& field, std::uint64_t min,
-                                     std::uint64_t max) {
-    if (is_blank(node)) return std::nullopt;
-    const auto number = static_cast<std::uint64_t>(
-        parse_money(node.text, Currency{{}, 0}).value_or(Money{-1}).minor);
-    if (number >= min && number <= max) return number;
-    complain(field,
-             "must be a whole number from " + std::to_string(min) + " to " + std::to_string(max));
-    return std::nullopt;
-  }
-
   void read_sale_rules(Show::Details& show) {
     if (const JsonNode* node = body_.find("limitPerBuyer"))
       show.limit_per_buyer =
@@ -206,7 +174,9 @@ class ShowFormReader {
           whole(*node, {node->key, "The resale cap"}, 0, ShowForm::resale_cap_percent_max);
   }
 
-  Show::Category category(const JsonNode& node, std::size_t index) {
+  // A client that does not know of hidden categories must not reveal one.
+  Show::Category category(const JsonNode& node, std::size_t index,
+                          const std::vector<Show::Category>& before) {
     const auto field = [index](const std::string& name) {
       return Field{"categories[" + std::to_string(index) + "]." + name,
                    "The " + name + " of category " + std::to_string(index + 1)};
@@ -221,33 +191,31 @@ class ShowFormReader {
     if (!former) complain(field("formerName"), former.error());
     if (former && name && !former->empty()) renames_.push_back({*former, *name});
     const JsonNode* capacity = node.find("capacity");
+    const std::string old_name = former.value_or("").empty() ? name.value_or("") : *former;
+    const auto old = Show::CategoryIndex{before}.find(old_name);
+    bool is_hidden = old && before[*old].is_hidden;
+    read_flag(field("hidden"), node.find("hidden"), is_hidden);
     return {name.value_or(""), price.value_or(Money{}),
             capacity ? whole(*capacity, field("capacity"), 0, Show::places_max) : std::nullopt,
-            shares.value_or("")};
+            shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
   }
 
-  std::vector<Show::Category> categories(const JsonNode& list) {
+  std::vector<Show::Category> categories(const JsonNode& list,
+                                         const std::vector<Show::Category>& before) {
     std::vector<Show::Category> result;
     if (list.kind != Kind::array || list.children.size() > Show::categories_max)
       complain({"categories", "Categories"},
                "must be a list of at most " + std::to_string(Show::categories_max));
     else
-      for (const JsonNode& node : list.children) result.push_back(category(node, result.size()));
+      for (const JsonNode& node : list.children)
+        result.push_back(category(node, result.size(), before));
     return result;
   }
 
-  const JsonNode& body_;
   const ValidationLimits& limits_;
   const FormOf kind_;
-  Complaints complaints_;
   std::vector<Show::Rename> renames_;
 };
-
-Validated<JsonNode> form_body(std::string_view json) {
-  return parse_json_tree(json.empty() ? "{}" : json).map_error([](const std::string& cause) {
-    return Complaints{{code::invalid_show, cause}};
-  });
-}
 
 Validated<ShowForm> read_form(const JsonNode& body, const Show::State* current,
                               const ValidationLimits& limits, FormOf kind) {
@@ -296,6 +264,10 @@ Validated<std::vector<TimeMs>> dates_in(const JsonNode& body, const Show::Detail
 
 }  // namespace
 
+PriceGrid price_grid(const ValidationLimits& limits) {
+  return {limits.price_minor_step, {limits.price_minor_min}, {limits.price_minor_max}};
+}
+
 Show::Edit ShowForm::edit_by(const UserId& seller) const {
   Show::Edit edit{seller, details, categories};
   if (!renames.empty()) edit.renames = renames;
@@ -305,22 +277,24 @@ Show::Edit ShowForm::edit_by(const UserId& seller) const {
 Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
                                    const ValidationLimits& limits) {
   const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
-  return form_body(json).and_then(
-      [&](const JsonNode& body) { return read_form(body, current, limits, kind); });
+  return form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
+    return read_form(body, current, limits, kind);
+  });
 }
 
 Validated<ShowForm> read_copy_form(std::string_view json, const Show::State& source,
                                    const ValidationLimits& limits) {
-  auto form = form_body(json).and_then(
-      [&](const JsonNode& body) { return read_form(body, &source, limits, FormOf::copy); });
-  if (!form || form->categories == source.categories) return form;
+  auto form = form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
+    return read_form(body, &source, limits, FormOf::copy);
+  });
+  if (!form || std::ranges::is_permutation(form->categories, source.categories)) return form;
   return tl::unexpected{Complaints{
       {code::invalid_show, "A copy has the same categories. Edit it afterwards", "categories"}}};
 }
 
 Validated<ShowForm> read_production_form(std::string_view json, const Show::State* model,
                                          const ValidationLimits& limits, TimeMs now) {
-  const auto body = form_body(json);
+  const auto body = form_body(json, code::invalid_show);
   if (!body) return tl::unexpected{body.error()};
   auto form = read_form(*body, model, limits, FormOf::production);
   if (!form || model) return form;
@@ -332,7 +306,9 @@ Validated<ShowForm> read_production_form(std::string_view json, const Show::Stat
 
 Validated<std::vector<TimeMs>> read_dates(std::string_view json, const Show::Details& model,
                                           TimeMs now) {
-  return form_body(json).and_then([&](const JsonNode& body) { return dates_in(body, model, now); });
+  return form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
+    return dates_in(body, model, now);
+  });
 }
 
 }  // namespace usher::http

@@ -26,6 +26,8 @@ struct ShowForm {
   [[nodiscard]] Show::Edit edit_by(const UserId& seller) const;
 };
 
+[[nodiscard]] PriceGrid price_grid(const ValidationLimits& limits);
+
 // In an edit, absent fields keep their values from `current`, and times keep their local reading.
 [[nodiscard]] Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
                                                  const ValidationLimits& limits);

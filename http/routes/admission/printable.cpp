@@ -1,6 +1,9 @@
 // A user's tickets as a PDF.
 
 #include "actors/market/mail/printed_tickets.hpp"
+#include "actors/market/organisations/membership.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "http/routes/downloads.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
@@ -9,36 +12,45 @@ namespace usher::http {
 namespace pdf_routes {
 namespace {
 
-// GET /api/orders/:id/tickets.pdf, GET /api/tickets/:id/ticket.pdf  ->  200 | 401 | 404 | 409 | 429
+// The box office prints what it has sold, because a guest cannot sign in.
+Task<UserId> holder_for(Invocation call, OrderId id) {
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  if (!order->state->counter())
+    co_return call.caller.user ? Answered<UserId>{call.user()} : rejected_as(Rejection::not_owner);
+  const auto allowed =
+      co_await authorise(call, Action::sell_at_counter, order->state->show.value().seller);
+  if (!allowed) co_return tl::unexpected{allowed.error()};
+  co_return order->state->buyer;
+}
+
+Task<UserId> holder_for(Invocation call, TicketId) {
+  co_return call.caller.user ? Answered<UserId>{call.user()} : rejected_as(Rejection::not_owner);
+}
+
+// GET /api/orders/:id/tickets.pdf, GET /api/tickets/:id/ticket.pdf
+//   ->  200 | 401 | 403 | 404 | 409 | 429 | 503
 template <class AnId>
 asio::awaitable<Response> download(Context& context, const Request& request) {
-  auto asking = signed_in(context, request);
-  const auto session = co_await std::move(asking);
-  if (!session) co_return session.error();
+  auto asking = user_or_key(context, request);
+  const auto caller = co_await std::move(asking);
+  if (!caller) co_return caller.error();
   const auto id = AnId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  if (!context.services.print) co_return problem(failed_with(Failure::unavailable).value());
-  if (const auto wait_s = context.downloads.refuse(session->user.text, context.steady_now()))
-    co_return too_many_requests(*wait_s);
+  if (const auto refusal = refuse_download(context, *caller)) co_return *refusal;
+  auto finding = result_of(holder_for(context.call_by(*caller), *id));
+  const auto holder = co_await std::move(finding);
+  if (!holder) co_return problem(holder.error());
   auto reading =
-      result_of(printable_tickets(context.call_by(session->user), *id, context.options.currency()));
+      result_of(printable_tickets(context.call_by(*holder), *id, context.options.currency()));
   auto tickets = co_await std::move(reading);
   if (!tickets) co_return problem(tickets.error());
   if (tickets->empty())
     co_return error_response(
         409, code::nothing_to_print,
         "There is no valid ticket to print: it is unpaid, refunded, transferred or resold");
-
-  std::function<void(Callback<std::string>)> start =
-      std::bind_front(context.services.print, session->user, *std::move(tickets));
-  auto printing = answer_of<std::string>(std::move(start));
-  auto pdf = co_await std::move(printing);
-  if (!pdf) co_return problem(pdf.error());
-  Response response;
-  response.body = *std::move(pdf);
-  response.header("Content-Type", "application/pdf").header("Cache-Control", "private, no-store");
-  response.header("Content-Disposition", "attachment; filename=\"tickets-" + id->hex() + ".pdf\"");
-  co_return response;
+  auto printing = pdf_download(context, *caller, *std::move(tickets), "tickets-" + id->hex());
+  co_return co_await std::move(printing);
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/codes/typed_code.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
@@ -82,19 +83,7 @@ Validated<OrderRequest> wanted_by(const JsonBody& body, const Request& request) 
   });
 }
 
-Parts order_fingerprint(const OrderRequest& wanted) {
-  if (wanted.names_one_ticket()) return {wanted.items.front().ticket->hex()};
-  Parts parts{wanted.show ? wanted.show->hex() : ""};
-  for (const WantedItem& item : wanted.items) {
-    parts.push_back(item.category);
-    parts.push_back(item.ticket
-                        ? item.ticket->hex()
-                        : std::to_string(item.quantity) + (item.together ? " together" : ""));
-  }
-  return parts;
-}
-
-// POST /api/orders {ticketId} | {ticketIds} | {showId, items}
+// POST /api/orders {ticketId} | {ticketIds, code?} | {showId, items, code?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
 asio::awaitable<Response> post_order(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
@@ -113,6 +102,13 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
   Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms, once};
   checkout.queue_token = queue_token(request, checkout.wanted.show_id());
   checkout.wants_whole_order = !body->find("ticketId");  // the answer must have `tickets`
+  if (!checkout.wanted.code.empty()) {
+    auto finding = typed_code(context, request, session->user, checkout.wanted.show_id(),
+                              checkout.wanted.code);
+    auto found = co_await std::move(finding);
+    if (!found) co_return found.error();
+    checkout.code = *std::move(found);
+  }
   auto placing = result_of(place_order(context.call_by(session->user), std::move(checkout)));
   const auto placed = co_await std::move(placing);
   if (!placed) co_return problem(placed.error());

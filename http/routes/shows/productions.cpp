@@ -147,6 +147,8 @@ asio::awaitable<Response> post_production(Context& context, const Request& reque
   auto form =
       read_production_form(request.body, nullptr, context.options.validation, context.market.now());
   if (!form) co_return problem(form.error());
+  auto taxing = refuse_tax_without_invoices(context, *seller, form->details);
+  if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
   auto claiming = attempt_of(context, request);
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
@@ -197,6 +199,8 @@ asio::awaitable<Response> put_production(Context& context, const Request& reques
     auto checking = refuse_common_organizer(context, *found, form->details.organizer);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
+    auto taxing = refuse_tax_without_invoices(context, found->show().seller, form->details);
+    if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
     const Production::Command edit = Production::Change{form->edit_by(found->show().seller)};
     auto editing = result_of(
         change_production(context.call_by({}), found->id, edit, found->production.version));

@@ -92,10 +92,22 @@ Validated<SeatRange> read_range(const Request& request, std::size_t rows_max) {
 
 Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) {
   const Show::CategoryIndex index{view.show.categories};
-  std::vector<std::string> prices;
-  for (const std::string& name : plan.categories)
-    prices.push_back(
-        to_decimal(view.show.categories[index.find(name).value()].price, view.currency));
+  const auto quotas = view.show.quotas();
+  std::vector<bool> is_public(quotas.size());
+  for (const std::size_t each : view.categories()) is_public[quotas[each].owner] = true;
+  struct Terms {
+    std::string price;
+    std::string total;
+    bool is_public;
+  };
+  std::vector<Terms> terms;
+  for (const std::string& name : plan.categories) {
+    const std::size_t category = index.find(name).value();
+    const Money price = view.show.categories[category].price;
+    const Money total = price_ticket(price, view.show.details.pricing()).total;
+    terms.push_back(
+        {to_decimal(price, view.currency), to_decimal(total, view.currency), is_public[category]});
+  }
   const std::uint64_t end = std::min<std::uint64_t>(range.first + range.limit, plan.seats.size());
   auto response = json_response(200, {});
   JsonWriter json{response.body};
@@ -105,7 +117,10 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
     json.begin_object().field("id", ticket_at(view.id, i).hex());
     json.field("section", plan.section_of(i)).field("row", plan.row_of(i).label);
     json.field("seat", seat.label).field("category", plan.categories[seat.category]);
-    json.key("price").raw(prices[seat.category]).field("nextToPrevious", seat.joins_previous);
+    const Terms& sold_as = terms[seat.category];
+    json.key("price").raw(sold_as.price).key("totalPrice").raw(sold_as.total);
+    if (!sold_as.is_public) json.field("hidden", true);
+    json.field("nextToPrevious", seat.joins_previous);
     if (const SeatKind kind = mark_at(view.show.seat_marks(), i).kind; kind != SeatKind::ordinary)
       json.field("kind", name_of(kind));
     json.field("available", is_seat_free(view.availability->free_seats, i)).end_object();

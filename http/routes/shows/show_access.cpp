@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "http/front/json.hpp"
@@ -113,6 +114,21 @@ asio::awaitable<std::optional<Response>> refuse_organizer(Context& context, Foun
   co_return std::nullopt;
 }
 
+asio::awaitable<std::optional<Response>> refuse_tax_without_invoices(Context& context,
+                                                                     UserId seller,
+                                                                     const Show::Details& details) {
+  if (!details.tax) co_return std::nullopt;
+  auto reading = result_of(context.market.invoices, &InvoiceService::get, std::move(seller),
+                           context.deadline());
+  const auto invoicer = co_await std::move(reading);
+  if (invoicer) co_return std::nullopt;
+  if (!is(invoicer.error(), Rejection::not_found)) co_return problem(invoicer.error());
+  co_return problem(Complaints{{code::invalid_invoice_details,
+                                "A show with a tax rate gets invoices, so an owner or a manager "
+                                "must enter the invoice details first",
+                                "taxRate"}});
+}
+
 asio::awaitable<void> name_organizer(Context& context, UserId seller, Show::Details& details) {
   if (!details.organizer.empty()) co_return;
   auto reading = result_of(name_of_seller(context.call_by(seller), seller));
@@ -151,12 +167,22 @@ asio::awaitable<Answered<Seen<Allocator>>> read_allocation(Context& context, Fou
 }
 
 asio::awaitable<Response> show_response(Context& context, const Request& request, FoundShow show,
-                                        int status) {
+                                        int status, const Voucher::State* code) {
   auto counting = read_allocation(context, show, Allocator::ReadAvailability{});
   const auto counts = co_await std::move(counting);
   if (!counts && request.method == "GET") co_return problem(counts.error());
-  const ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
+  ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
+  view.code = code;
+  const bool hides = show.state->has_hidden_categories();
+  if (hides) {
+    auto judging = sees_drafts_of(context, request, show.state->seller);
+    const auto is_member = co_await std::move(judging);
+    // A form that lacked the hidden categories would remove them from a draft.
+    if (!is_member && !show.state->was_published) co_return is_member.error();
+    view.is_for_member = is_member.value_or(false);
+  }
   auto response = json_response(status, json_of([&](JsonWriter& json) { write_show(json, view); }));
+  if (hides && request.method == "GET") response.header("Cache-Control", "private, no-cache");
   // Sales change the body but not the version. If-Match on an edit compares only the version.
   response.header(
       "ETag", '"' + std::to_string(show.state->version - 1) + '.' + hex_hash(response.body) + '"');

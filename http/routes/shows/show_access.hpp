@@ -44,6 +44,9 @@ using ShowLookup = tl::expected<FoundShow, Response>;
 [[nodiscard]] asio::awaitable<std::optional<Response>> refuse_organizer(Context& context,
                                                                         FoundShow show,
                                                                         std::string organizer);
+// 400 or 503 if the details have a tax rate, and the seller has nothing to put on an invoice.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_tax_without_invoices(
+    Context& context, UserId seller, const Show::Details& details);
 // A missing organizer becomes the name of the seller's organisation, if that can be read.
 [[nodiscard]] asio::awaitable<void> name_organizer(Context& context, UserId seller,
                                                    Show::Details& details);
@@ -73,7 +76,8 @@ extern const PlanOwner of_production;
 
 // The show with its counts. After a write they are left out if they cannot be read.
 [[nodiscard]] asio::awaitable<Response> show_response(Context& context, const Request& request,
-                                                      FoundShow show, int status);
+                                                      FoundShow show, int status,
+                                                      const Voucher::State* code = nullptr);
 // GET /api/shows/:id, which also answers repeated writes.
 [[nodiscard]] asio::awaitable<Response> get_show(Context& context, const Request& request);
 // Adds the reason to invalid_show.

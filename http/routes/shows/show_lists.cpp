@@ -59,7 +59,8 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
 }
 
 asio::awaitable<Response> show_list(Context& context, const Request& request, std::string_view path,
-                                    const ListScope& scope, const Page<ShowRow>& page) {
+                                    const ListScope& scope, const Page<ShowRow>& page,
+                                    bool is_for_member = false) {
   std::vector<ShowId> listed;
   for (const ShowRow& row : page.rows)
     if (row.state.is_listed()) listed.push_back(row.id);
@@ -71,7 +72,7 @@ asio::awaitable<Response> show_list(Context& context, const Request& request, st
     const bool is_sold_out =
         std::find(sold_out->begin(), sold_out->end(), row.id) != sold_out->end();
     write_show(json, {row.id, row.state, nullptr, context.options.currency(), context.market.now(),
-                      is_sold_out});
+                      is_sold_out, is_for_member});
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(page.rows, write_one); }));
@@ -110,7 +111,7 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
   auto reading = result_of(context.market.shows, &ShowService::shows_of, *seller, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
-  auto rendering = show_list(context, request, path, scope, *page);
+  auto rendering = show_list(context, request, path, scope, *page, /*is_for_member=*/true);
   auto response = co_await std::move(rendering);
   response.header("Cache-Control", "private, no-cache");
   co_return response;

@@ -1,9 +1,10 @@
 // What a show has sold, for its seller.
+#include "actors/market/audience/order_search.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/json.hpp"
-#include "http/requests/error_codes.hpp"
+#include "http/routes/downloads.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/shows/sales_csv.hpp"
@@ -12,7 +13,7 @@ namespace usher::http {
 namespace {
 
 constexpr std::size_t sales_export_page_rows = 2'000;
-// An export is built in memory: up to about 80 MB for the largest show.
+// An export is built in memory: up to about 200 MB for the largest show.
 constexpr long sales_exports_max = 4;
 
 asio::awaitable<Response> get_show_sales(Context& context, const Request& request) {
@@ -67,8 +68,13 @@ asio::awaitable<Answered<void>> write_sales(Context& context, ShowId show, PageR
         if (!order) co_return tl::unexpected{order.error()};
         csv.learn(id, *order->state);
       }
-      csv.add(ticket);
+      csv.learn_holder(ticket.state);
     }
+    auto addressing = result_of(addresses_of(context.call_by({}), csv.take_new_users()));
+    const auto addresses = co_await std::move(addressing);
+    if (!addresses) co_return tl::unexpected{addresses.error()};
+    csv.learn_addresses(*addresses);
+    for (const TicketRow& ticket : page->rows) csv.add(ticket);
     wanted.after = page->next;
   } while (wanted.after);
   co_return Answered<void>{};
@@ -79,24 +85,18 @@ asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> e
   auto finding = own_show(context, request, Action::view_sale);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
-  const auto separator = request.query_param("separator").value_or("comma");
-  if (separator != "comma" && separator != "semicolon")
-    co_return error_response(400, code::invalid_parameter, "Separator must be comma or semicolon");
+  const auto separator = read_separator(request);
+  if (!separator) co_return problem(separator.error());
   const RunningExport running{*exports};
   if (!running.is_allowed) co_return too_many_requests(1);
 
-  SalesCsv csv{*show->state, context.options.currency(), separator == "comma" ? ',' : ';'};
+  SalesCsv csv{*show->state, context.options.currency(), *separator};
   const PageRequest first{sales_export_page_rows, {}, client_key(request.client)};
   auto writing = write_sales(context, show->id, first, csv);
   const auto written = co_await std::move(writing);
   if (!written) co_return problem(written.error());
 
-  Response response;
-  response.body = csv.take();
-  response.header("Content-Type", "text/csv; charset=utf-8").header("Cache-Control", "no-store");
-  response.header("Content-Disposition",
-                  "attachment; filename=\"sales-" + show->id.hex() + ".csv\"");
-  co_return response;
+  co_return csv_download(csv.take(), "sales-" + show->id.hex());
 }
 
 }  // namespace

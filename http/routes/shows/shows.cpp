@@ -56,6 +56,8 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   Show::Command create = Show::Create{*seller, form->details, form->categories};
   // Its encoding would lack fields, and the key would then not match after the upgrade.
   if (!all_nodes_read(create)) co_return problem(awaits_upgrade().value());
+  auto taxing = refuse_tax_without_invoices(context, *seller, form->details);
+  if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
   const Parts parts(1, encode_command(create));
   const auto once =
       once_of(*key, request, seller->text, "POST /api/shows", parts, context.deadline());
@@ -86,6 +88,8 @@ asio::awaitable<Response> post_copy(Context& context, const Request& request) {
     co_return error_response(400, code::invalid_show, "A removed show cannot be copied");
   const auto form = read_copy_form(request.body, state, context.options.validation);
   if (!form) co_return problem(form.error());
+  auto taxing = refuse_tax_without_invoices(context, state.seller, form->details);
+  if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
   auto claiming = attempt_of(context, request);
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
@@ -114,6 +118,8 @@ asio::awaitable<Response> put_show(Context& context, const Request& request) {
     auto checking = refuse_organizer(context, *show, form->details.organizer);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
+    auto taxing = refuse_tax_without_invoices(context, state.seller, form->details);
+    if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
 
     const Show::Edit edit = form->edit_by(state.seller);
     const AskOptions options{context.deadline(), state.version};

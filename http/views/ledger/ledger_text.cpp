@@ -31,12 +31,16 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account) {
     case disputed:
       return {"assets"};
     case receivable:
+    case counter_sales:
+    case counter_refunds:
       return {"assets", &entry.payee};
     case owed:
       return {"liabilities", &entry.buyer};
     case held:
     case payable:
     case takings:
+    case counter_owed:
+    case counter_takings:
       return {"liabilities", &entry.payee};
     case cover:
       return {"liabilities"};

@@ -38,6 +38,7 @@ void write_statements(JsonWriter& json, const std::map<std::int64_t, LedgerSums>
     write_sum_fields(json, {static_cast<std::size_t>(sums.count), sums.sales.sale_amounts()},
                      currency);
     write_money(json, "covered", {sums.sales[LedgerAccount::cover]}, currency);
+    write_money(json, "boxOffice", {-sums.sales[LedgerAccount::counter_takings]}, currency);
     write_money(json, "paid", {-sums.all[LedgerAccount::transfers]}, currency);
     closing.add(sums.all.postings());
     write_balance(json.key("closing"), closing, currency);

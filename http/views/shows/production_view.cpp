@@ -36,7 +36,8 @@ void write_terms(JsonWriter& json, const ProductionView& view) {
   json.field("saleClosesMinutesBefore", minutes_from_start(details.sale_closes_at));
   write_show_time(json, "saleOpensAt", details.sale_opens_at, details.time_zone);
   const ShowId id{view.id.bytes()};
-  const ShowView as_show{id, model, nullptr, view.currency, view.now};
+  const ShowView as_show{
+      id, model, nullptr, view.currency, view.now, false, /*is_for_member=*/true};
   write_sale_rules(json, as_show);
   write_categories(json, as_show);
 }
@@ -44,9 +45,11 @@ void write_terms(JsonWriter& json, const ProductionView& view) {
 std::optional<Money> lowest_price(const Show::State& show) {
   std::optional<Money> lowest;
   const auto quotas = show.quotas();
-  for (std::size_t i = 0; i < quotas.size(); ++i)
-    if (quotas[i].capacity > 0 && (!lowest || show.categories[i].price < *lowest))
-      lowest = show.categories[i].price;
+  for (std::size_t i = 0; i < quotas.size(); ++i) {
+    if (quotas[i].capacity == 0 || show.categories[i].is_hidden) continue;
+    const Money price = price_ticket(show.categories[i].price, show.details.pricing()).total;
+    lowest = std::min(lowest.value_or(price), price);
+  }
   return lowest;
 }
 

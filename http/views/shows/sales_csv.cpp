@@ -45,24 +45,62 @@ std::string spreadsheet_text(std::string_view text) {
   return cell + '"';
 }
 
-SalesCsv::SalesCsv(const Show::State& show, const Currency& currency, char separator)
-    : show_(show), currency_(currency), separator_(separator), text_(utf8_bom) {
-  add_line({"ticket", "order", "buyer", "category", "section", "row", "seat", "price", "currency",
-            "status", "checked in at", "resale", "test"});
+void append_csv_line(std::string& text, char separator,
+                     std::initializer_list<std::string_view> cells) {
+  for (const std::string_view cell : cells) text.append(cell).push_back(separator);
+  text.back() = '\r';
+  text += '\n';
 }
 
-void SalesCsv::add_line(std::initializer_list<std::string_view> cells) {
-  for (const std::string_view cell : cells) text_.append(cell).push_back(separator_);
-  text_.back() = '\r';
-  text_ += '\n';
+std::string spreadsheet_amount(Money amount, const Currency& currency, char separator) {
+  std::string text = price_text(amount, currency);
+  if (separator == ';') std::replace(text.begin(), text.end(), '.', ',');
+  return text;
+}
+
+SalesCsv::SalesCsv(const Show::State& show, const Currency& currency, char separator)
+    : show_(show), currency_(currency), separator_(separator), text_(utf8_bom) {
+  append_csv_line(
+      text_, separator_,
+      {"ticket",      "order",       "buyer",  "category",      "section", "row",  "seat",
+       "price",       "currency",    "status", "checked in at", "resale",  "test", "purchased at",
+       "buyer name",  "buyer email", "holder", "holder email",  "channel", "code", "discount",
+       "booking fee", "tax"});
+}
+
+void SalesCsv::note_user(const UserId& user) {
+  if (addresses_.try_emplace(user.text).second) new_users_.insert(user);
 }
 
 void SalesCsv::learn(const OrderId& id, const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
-  KnownOrder known{order.buyer, payment && payment->is_test()};
-  for (const TicketReturn& returned : order.returns)
-    if (returned.void_reason) known.voided.push_back(returned.ticket);
+  const Contact contact = order.contact.value_or(Contact{});
+  KnownOrder known{order.buyer,
+                   payment && payment->is_test(),
+                   order.resale.has_value(),
+                   order.ended_at,
+                   order.counter() ? name_of(order.counter()->tender) : "online",
+                   contact.name};
+  if (!contact.email.empty()) addresses_[order.buyer.text] = contact.email;
+  note_user(order.buyer);
+  const OrderedShow show = order.show.value_or(OrderedShow{});
+  if (show.code) known.code = show.code->text;
+  for (const OrderedSeat& seat : show.seats) {
+    if (seat.parts) known.parts.emplace_back(seat.ticket, *seat.parts);
+    if (const TicketReturn* returned = order.find_return(seat.ticket))
+      known.former.push_back({seat, returned->void_reason ? "void" : "refunded"});
+    else if (order.find_resale(seat.ticket))
+      known.former.push_back({seat, "resold"});
+  }
   orders_.insert_or_assign(id, std::move(known));
+}
+
+void SalesCsv::learn_holder(const Ticket::State& ticket) {
+  if (ticket.valid_code()) note_user(ticket.sale()->holder.value_or(ticket.buyer));
+}
+
+void SalesCsv::learn_addresses(const std::map<UserId, std::string>& addresses) {
+  for (const auto& [user, address] : addresses) addresses_[user.text] = address;
 }
 
 std::vector<SalesCsv::Sale> SalesCsv::sales_up_to(const OrderId& last,
@@ -95,30 +133,83 @@ void SalesCsv::add(const TicketRow& ticket) {
 
 void SalesCsv::add_sale(const TicketRow& ticket, const Sale& sale, const Ticket::Hold& present) {
   const Ticket::State& state = ticket.state;
+  const Ticket::Seat& place = state.seat;
+  const bool has_category = place.category < show_.categories.size();
+  const OrderedSeat seat{
+      ticket.id,     sale.price, has_category ? show_.categories[place.category].name : "",
+      place.section, place.row,  place.number};
   const auto found = orders_.find(sale.order);
-  const KnownOrder* order = found == orders_.end() ? nullptr : &found->second;
+  KnownOrder* order = found == orders_.end() ? nullptr : &found->second;
   const bool is_last = sale.order == present.order;
-  std::string_view status = is_last ? export_status(state, present) : "resold";
-  if (order && std::count(order->voided.begin(), order->voided.end(), ticket.id) > 0)
-    status = "void";
+  Line line{seat,
+            sale.order,
+            order,
+            order ? order->buyer : state.buyer,
+            is_last ? export_status(state, present) : "resold",
+            sale.is_resale};
+  if (order)
+    std::erase_if(order->former, [&](const FormerTicket& each) {
+      if (each.seat.ticket == ticket.id && each.status == "void") line.status = each.status;
+      return each.seat.ticket == ticket.id;
+    });
+  if (is_last && state.admission) line.admitted_at = state.admission->at;
+  if (is_last && state.valid_code()) line.holder = present.holder ? &*present.holder : &state.buyer;
+  add_line(line);
+}
+
+std::string SalesCsv::take() {
+  for (const auto& [id, order] : orders_)
+    for (const FormerTicket& each : order.former)
+      add_line({each.seat, id, &order, order.buyer, each.status, order.is_resale});
+  return std::move(text_);
+}
+
+std::string SalesCsv::time_cell(std::optional<TimeMs> time) const {
+  if (!time) return {};
+  std::string text = offset_time_text(*time, show_.details.time_zone);
+  text.resize(text.find_last_of("+-"));
+  std::replace(text.begin(), text.end(), 'T', ' ');
+  return text;
+}
+
+void SalesCsv::add_line(const Line& line) {
+  static const KnownOrder unknown;
+  const KnownOrder& order = line.order ? *line.order : unknown;
+  const OrderedSeat& seat = line.seat;
+  const auto amount = [&](Money money) { return spreadsheet_amount(money, currency_, separator_); };
+  const auto address = [&](const UserId* user) {
+    const auto found = user ? addresses_.find(user->text) : addresses_.end();
+    return spreadsheet_text(found == addresses_.end() ? "" : found->second);
+  };
+  PriceParts parts;
+  for (const auto& [ticket, each] : order.parts)
+    if (ticket == seat.ticket) parts = each;
   std::string_view is_test;
-  if (order) is_test = order->is_test ? "yes" : "no";
-  std::string price = price_text(sale.price, currency_);
-  if (separator_ == ';') std::replace(price.begin(), price.end(), '.', ',');
-  std::string admitted;
-  if (state.admission && is_last) {
-    admitted = offset_time_text(state.admission->at, show_.details.time_zone);
-    admitted.resize(admitted.find_last_of("+-"));
-    std::replace(admitted.begin(), admitted.end(), 'T', ' ');
-  }
-  const Ticket::Seat& seat = state.seat;
-  const bool has_category = seat.category < show_.categories.size();
-  add_line({spreadsheet_text(ticket.id.hex()), spreadsheet_text(sale.order.hex()),
-            spreadsheet_text(order ? order->buyer.text : state.buyer.text),
-            spreadsheet_text(has_category ? show_.categories[seat.category].name : ""),
-            spreadsheet_text(seat.section), spreadsheet_text(seat.row),
-            spreadsheet_text(seat.number), price, currency_.code, status, admitted,
-            sale.is_resale ? "yes" : "no", is_test});
+  if (line.order) is_test = order.is_test ? "yes" : "no";
+  append_csv_line(text_, separator_,
+                  {spreadsheet_text(seat.ticket.hex()),
+                   spreadsheet_text(line.id.hex()),
+                   spreadsheet_text(line.buyer.text),
+                   spreadsheet_text(seat.category),
+                   spreadsheet_text(seat.section),
+                   spreadsheet_text(seat.row),
+                   spreadsheet_text(seat.number),
+                   amount(seat.price),
+                   currency_.code,
+                   line.status,
+                   time_cell(line.admitted_at),
+                   line.is_resale ? "yes" : "no",
+                   is_test,
+                   time_cell(line.order ? std::optional{order.paid_at} : std::nullopt),
+                   spreadsheet_text(order.name),
+                   address(line.order ? &line.buyer : nullptr),
+                   spreadsheet_text(line.holder ? line.holder->text : ""),
+                   address(line.holder),
+                   order.channel,
+                   spreadsheet_text(order.code),
+                   amount(parts.discount),
+                   amount(parts.fee),
+                   amount(parts.tax)});
 }
 
 }  // namespace usher::http

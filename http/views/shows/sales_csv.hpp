@@ -1,9 +1,12 @@
 // A show's holds and sales as CSV for spreadsheets: UTF-8 with a byte order mark, and CRLF.
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
@@ -17,18 +20,29 @@ namespace usher::http {
 // splits at the wrong separator, or would turn into a date or another number, such as 1-2 or 01.
 [[nodiscard]] std::string spreadsheet_text(std::string_view text);
 
+void append_csv_line(std::string& text, char separator,
+                     std::initializer_list<std::string_view> cells);
+// With semicolons as separators, it has a decimal comma.
+[[nodiscard]] std::string spreadsheet_amount(Money amount, const Currency& currency,
+                                             char separator);
+
 class SalesCsv {
  public:
-  // With semicolons, prices have a decimal comma. The show must outlive this object.
+  // The show must outlive this object.
   SalesCsv(const Show::State& show, const Currency& currency, char separator);
 
   // A ticket does not know who bought it second-hand, or whether real money paid for it.
   void learn(const OrderId& id, const Order::State& order);
   // The orders that have bought the ticket and have not been passed to learn().
   [[nodiscard]] std::vector<OrderId> unknown_orders(const Ticket::State& ticket) const;
+  void learn_holder(const Ticket::State& ticket);
+  // The buyers and holders that were learnt since the last call.
+  [[nodiscard]] std::set<UserId> take_new_users() { return std::exchange(new_users_, {}); }
+  void learn_addresses(const std::map<UserId, std::string>& addresses);
   // One line for its hold, or for each of its sales. Skips a ticket that is free.
   void add(const TicketRow& ticket);
-  [[nodiscard]] std::string take() { return std::move(text_); }
+  // It ends with the sales whose tickets have gone back on sale, or to a reseller.
+  [[nodiscard]] std::string take();
 
  private:
   struct Sale {
@@ -36,23 +50,47 @@ class SalesCsv {
     Money price;
     bool is_resale = false;
   };
+  struct FormerTicket {
+    OrderedSeat seat;
+    std::string_view status;
+  };
   struct KnownOrder {
     UserId buyer;
     bool is_test = false;
-    std::vector<TicketId> voided = {};  // without a refund
+    bool is_resale = false;
+    TimeMs paid_at = 0;
+    std::string_view channel = {};
+    std::string name = {};
+    std::string code = {};
+    std::vector<std::pair<TicketId, PriceParts>> parts = {};
+    std::vector<FormerTicket> former = {};  // until their lines are written
+  };
+  struct Line {
+    const OrderedSeat& seat;
+    OrderId id;
+    const KnownOrder* order;  // null for a hold
+    const UserId& buyer;
+    std::string_view status;
+    bool is_resale = false;
+    std::optional<TimeMs> admitted_at = {};
+    const UserId* holder = nullptr;
   };
 
   // Those that lead to `last`, oldest first.
   [[nodiscard]] static std::vector<Sale> sales_up_to(const OrderId& last,
                                                      const Ticket::State& ticket);
   void add_sale(const TicketRow& ticket, const Sale& sale, const Ticket::Hold& present);
-  void add_line(std::initializer_list<std::string_view> cells);
+  void add_line(const Line& line);
+  void note_user(const UserId& user);
+  [[nodiscard]] std::string time_cell(std::optional<TimeMs> time) const;
 
   const Show::State& show_;
   Currency currency_;
   char separator_;
   std::string text_;
-  std::unordered_map<OrderId, KnownOrder> orders_;
+  std::map<OrderId, KnownOrder> orders_;
+  std::unordered_map<std::string, std::string> addresses_;  // by user; empty if there is none
+  std::set<UserId> new_users_;
 };
 
 }  // namespace usher::http

@@ -114,13 +114,12 @@ AvailabilityUpdates::AvailabilityUpdates(const ShowView& view,
     return json_of([&](JsonWriter& json) {
       json.begin_object().field("cursor", cursor).field("version", view.show.version - 1);
       json.field("status", name_of(view.show.status(view.now)));
-      json.field("available", view.availability->total.free).key("categories").begin_array();
-      for (std::size_t i = 0; i < view.show.categories.size(); ++i)
-        json.value(view.counts_of(i).free);
+      json.field("available", view.available()).key("categories").begin_array();
+      for (const std::size_t i : view.categories()) json.value(view.counts_of(i).free);
       json.end_array();
       if (view.show.marks) {
         json.key("accessible").begin_array();
-        for (std::size_t i = 0; i < view.show.categories.size(); ++i)
+        for (const std::size_t i : view.categories())
           json.value(view.counts_of(i).accessible.value_or(0));
         json.end_array();
       }

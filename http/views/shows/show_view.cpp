@@ -1,6 +1,7 @@
 #include "http/views/shows/show_view.hpp"
 
 #include <cctype>
+#include <set>
 
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/etag.hpp"
@@ -23,19 +24,36 @@ std::uint64_t total_capacity(const Show::State& show) {
   return sum;
 }
 
-void write_show_category(JsonWriter& json, const ShowView& view, std::size_t number,
+std::string total_price_text(const ShowView& view, std::size_t number,
+                             const Discount& discount = {}) {
+  const Money price = view.show.categories[number].price;
+  return to_decimal(price_ticket(price, view.show.details.pricing(), discount).total,
+                    view.currency);
+}
+
+void write_pricing(JsonWriter& json, const ShowView& view) {
+  const Pricing pricing = view.show.details.pricing();
+  json.key("taxRate").raw(pricing.tax ? tax_rate_text(pricing.tax->rate) : "null");
+  json.field("taxIncluded", !pricing.tax || !pricing.tax->is_added);
+  json.key("bookingFee").raw(to_decimal(pricing.fee.amount, view.currency));
+  json.field("feeIncluded", !pricing.fee.is_added);
+}
+
+// It leaves the object open.
+void begin_show_category(JsonWriter& json, const ShowView& view, std::size_t number,
                          Show::Quota quota) {
   const Show::Category& category = view.show.categories[number];
   const Show::Category& owner = view.show.categories[quota.owner];
   json.begin_object().field("name", category.name);
   json.key("price").raw(to_decimal(category.price, view.currency));
+  json.key("totalPrice").raw(total_price_text(view, number));
+  if (category.is_hidden) json.field("hidden", true);
   if (category.capacity) json.field("capacity", category.capacity);
   if (!category.shares.empty()) json.field("sharesWith", owner.name);
   if (!owner.capacity) json.field("seats", quota.capacity);
   if (view.availability) json.field("available", view.counts_of(number).free);
   if (const auto accessible = view.counts_of(number).accessible)
     json.field("accessible", *accessible);
-  json.end_object();
 }
 
 void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t number) {
@@ -43,7 +61,7 @@ void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t numb
   std::string currency{view.currency.code};
   for (char& c : currency) c = static_cast<char>(std::toupper(c));
   json.begin_object().field("@type", "Offer").field("name", show.categories[number].name);
-  json.key("price").raw(to_decimal(show.categories[number].price, view.currency));
+  json.key("price").raw(total_price_text(view, number));
   json.field("priceCurrency", currency);
   if (show.status(view.now) != Show::Status::on_sale)
     json.field("availability", "https://schema.org/OutOfStock");
@@ -68,6 +86,27 @@ QuotaCounts ShowView::counts_of(std::size_t category) const {
   return availability->categories[category];
 }
 
+std::vector<std::size_t> ShowView::categories() const {
+  const auto covered = code ? code->terms.covered_in(show) : std::vector<bool>{};
+  std::vector<std::size_t> seen;
+  for (const bool is_hidden : {false, true})
+    for (std::size_t i = 0; i < show.categories.size(); ++i)
+      if (show.categories[i].is_hidden.has_value() == is_hidden &&
+          (!is_hidden || is_for_member || (code && covered[i])))
+        seen.push_back(i);
+  return seen;
+}
+
+std::uint64_t ShowView::available() const {
+  if (is_for_member || !show.has_hidden_categories()) return availability->total.free;
+  const auto quotas = show.quotas();
+  std::set<std::size_t> counted;
+  std::uint64_t free = 0;
+  for (const std::size_t i : categories())
+    if (counted.insert(quotas[i].owner).second) free += counts_of(i).free;
+  return free;
+}
+
 Availability availability_of_draft(const Show::State& show) {
   Availability all;
   all.total.free = total_capacity(show);
@@ -89,6 +128,7 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
   json.field("waitingRoom", unless_zero(details.waiting_room));
   json.field("offerMinutes", details.offer_ms / 60'000);
   json.field("resaleCapPercent", details.resale_cap_percent);
+  write_pricing(json, view);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
   if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show.plan)));
 }
@@ -96,7 +136,15 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
 void write_categories(JsonWriter& json, const ShowView& view) {
   json.key("categories").begin_array();
   const auto quotas = view.show.quotas();
-  for (std::size_t i = 0; i < quotas.size(); ++i) write_show_category(json, view, i, quotas[i]);
+  const auto covered = view.code ? view.code->terms.covered_in(view.show) : std::vector<bool>{};
+  std::size_t position = 0;
+  for (const std::size_t i : view.categories()) {
+    begin_show_category(json, view, i, quotas[i]);
+    if (i != position++) json.field("index", i);
+    if (view.code && covered[i])
+      json.key("codePrice").raw(total_price_text(view, i, view.code->terms.discount));
+    json.end_object();
+  }
   json.end_array();
 }
 
@@ -117,9 +165,18 @@ void write_show(JsonWriter& json, const ShowView& view) {
   write_show_time(json, "saleOpensAt", details.sale_opens_at, details.time_zone);
   write_show_time(json, "saleClosesAt", details.sale_closes_at, details.time_zone);
   write_sale_rules(json, view);
-  if (view.availability) json.field("available", view.availability->total.free);
-  json.field("soldOut", show.is_listed() && (view.availability ? view.availability->total.free == 0
-                                                               : view.is_sold_out));
+  bool is_sold_out = view.is_sold_out;
+  if (view.availability) {
+    json.field("available", view.available());
+    is_sold_out =
+        (view.categories().empty() ? view.availability->total.free : view.available()) == 0;
+  }
+  json.field("soldOut", show.is_listed() && is_sold_out);
+  if (view.code) {
+    json.key("code").begin_object().field("code", view.code->text);
+    json.field("presale", view.code->terms.opens_presale);
+    json.field("maxTickets", view.code->terms.tickets_max).end_object();
+  }
   if (show.is_taken_down) json.field("takenDown", true);
   if (show.stage == Show::Stage::cancelled)
     json.field("cancellationFinished", show.cancellation_finished);
@@ -153,7 +210,7 @@ std::string show_schema_json(const ShowView& view, std::string_view url) {
     }
     json.key("offers").begin_array();
     const auto quotas = view.show.quotas();
-    for (std::size_t i = 0; i < quotas.size(); ++i)
+    for (const std::size_t i : view.categories())
       if (quotas[i].capacity > 0) write_schema_offer(json, view, i);
     json.end_array().end_object();
   });

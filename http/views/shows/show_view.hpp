@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
@@ -16,7 +17,15 @@ struct ShowView {
   const Availability* availability;  // null: the counts are left out
   const Currency& currency;
   TimeMs now;
-  bool is_sold_out = false;  // used if there is no availability
+  bool is_sold_out = false;              // used if there is no availability
+  bool is_for_member = false;            // who sees hidden categories
+  const Voucher::State* code = nullptr;  // which the visitor has entered
+
+  // The indexes of the categories that the reader sees. Hidden ones come last, so that the others
+  // have the same positions for everybody.
+  [[nodiscard]] std::vector<std::size_t> categories() const;
+  // Free places that the reader can order. Needs the availability.
+  [[nodiscard]] std::uint64_t available() const;
 
   // Zero for a category that is newer than the availability.
   [[nodiscard]] QuotaCounts counts_of(std::size_t category) const;

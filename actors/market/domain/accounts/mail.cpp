@@ -30,7 +30,9 @@ std::string_view name_of(MailKind kind) {
                                 "refund_returned",
                                 "payout_reversed",
                                 "ticket_reinstated",
-                                "invitation"};
+                                "invitation",
+                                "seats_moved",
+                                "message"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

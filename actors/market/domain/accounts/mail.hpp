@@ -46,8 +46,10 @@ enum class MailKind : std::uint8_t {
   payout_reversed,    // to the payee: amount
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
   invitation,         // `to` is the organisation: invitation id, title (its name), until
+  seats_moved,        // to the holder, with the PDF: order id, title
+  message,  // to a holder, from the seller: order id, title, quantity (the message's number)
 };
-constexpr MailKind last_of(MailKind) { return MailKind::invitation; }
+constexpr MailKind last_of(MailKind) { return MailKind::message; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -69,7 +71,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::invitation; }
 // Its recipient may have no other copy of the ticket, so it is still sent to a closed account.
 [[nodiscard]] constexpr bool delivers_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
-         kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated;
+         kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
+         kind == MailKind::seats_moved;
 }
 
 struct MailRequest {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "actors/market/domain/ids.hpp"
@@ -45,6 +46,18 @@ struct Handback {
   bool operator==(const Handback&) const = default;
 };
 
+// Persisted: never renumber.
+enum class Tender : std::uint8_t { cash = 1, terminal, complimentary };
+constexpr Tender last_of(Tender) { return Tender::complimentary; }
+[[nodiscard]] std::string_view name_of(Tender tender);
+
+// The seller took the money at the box office. No gateway knows of it, or of its refunds.
+struct CounterSale {
+  Tender tender = Tender::cash;
+  UserId member;  // empty for an API key
+  bool operator==(const CounterSale&) const = default;
+};
+
 struct Books {
   UserId payee = {};  // may be empty for a standalone ticket in a shop without payouts
   std::optional<PayoutHold> hold = {};
@@ -61,6 +74,7 @@ struct Books {
   // cannot lose it.
   AddedField<Money, 13> noted_other_refunds = {};
   AddedField<std::vector<Handback>, 13> handbacks = {};  // never an empty list
+  AddedField<CounterSale, 13> counter = {};
   bool operator==(const Books&) const = default;
 };
 

@@ -20,6 +20,14 @@ bool is_under_review(const Order::Payment& payment) {
   return !payment.books || payment.books->needs_review;
 }
 
+// A void returns no money, so it does not count.
+bool is_being_repaid(const Order::State& order, const TicketId& ticket) {
+  const TicketReturn* returned = order.find_return(ticket);
+  const Order::Payment* payment = order.captured_payment();
+  return (returned && !returned->void_reason) ||
+         (payment && has_requested_refund_of(order, *payment, ticket));
+}
+
 }  // namespace
 
 bool has_books(const Order::State& order) {
@@ -40,6 +48,11 @@ Money cover_between(const TicketId& ticket, const Order::State& earlier,
 std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::State& before,
                                             const Order::State& after, const TicketId& ticket_id,
                                             const Ticket::State& ticket, bool by_holder) {
+  const bool costs_reseller =
+      before.resale && before.resale->by_payout && !before.is_free() && !before.is_called_off;
+  if (costs_reseller && ticket.admission && ticket.sale() && ticket.sale()->order == id &&
+      is_being_repaid(after, ticket_id) && !is_being_repaid(before, ticket_id))
+    return Rejection::resale_used;
   const bool is_taken = restriction_of(after, ticket_id) == Ticket::Restriction::refund &&
                         restriction_of(before, ticket_id) != Ticket::Restriction::refund;
   if (!is_taken || !ticket.sale() || ticket.sale()->order != id) return std::nullopt;
@@ -47,6 +60,22 @@ std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::Stat
     return Rejection::resale_in_progress;
   if (by_holder && ticket.admission) return Rejection::ticket_used;
   return std::nullopt;
+}
+
+std::string_view why_not_moved(const OrderId& id, const Order::State& order,
+                               const TicketId& ticket_id, const Ticket::State& ticket) {
+  if (order.resale || order.find_resale(ticket_id)) return "was resold";
+  if (!ticket.valid_code() || ticket.sale()->order != id || ticket.withdrawn ||
+      order.find_return(ticket_id))
+    return "is no longer valid";
+  if (ticket.admission) return "has been used. Undo its check-in first";
+  if (ticket.resale) return "is offered for resale. Its holder must withdraw the offer first";
+  if (restriction_of(order, ticket_id)) return "is being refunded, or its payment is disputed";
+  const auto& books = order.captured_payment()->books;
+  if (books && books->handbacks &&
+      std::ranges::count(*books->handbacks, ticket_id, &Handback::ticket) > 0)
+    return "has come back to an account that may be closed";
+  return {};
 }
 
 bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,

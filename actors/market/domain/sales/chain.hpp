@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
@@ -17,10 +18,17 @@ namespace usher {
                                   const Order::State& later);
 
 // A refund takes the order from `before` to `after`. It must not overtake a resale that would pay
-// the holder too, and a holder cannot give back a ticket that was used.
+// the holder too. A holder cannot give back a ticket that was used, and a used ticket cannot go
+// back to the reseller whose proceeds would pay for the refund.
 [[nodiscard]] std::optional<Rejection> why_not_taken_back(
     const OrderId& id, const Order::State& before, const Order::State& after,
     const TicketId& ticket_id, const Ticket::State& ticket, bool by_holder);
+
+// Why a ticket of this paid order cannot be exchanged for another seat, or empty. The text
+// continues a sentence that begins with the ticket.
+[[nodiscard]] std::string_view why_not_moved(const OrderId& id, const Order::State& order,
+                                             const TicketId& ticket_id,
+                                             const Ticket::State& ticket);
 
 // These two find what release 0.3.0 got wrong, before books are opened.
 [[nodiscard]] bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,

@@ -6,10 +6,11 @@
 namespace usher {
 
 std::string_view name_of(LedgerAccount account) {
-  constexpr std::array names = {"charges",      "refunds",       "disputes",     "transfers",
-                                "gateway_fees", "other_refunds", "disputed",     "owed",
-                                "held",         "payable",       "receivable",   "takings",
-                                "commission",   "cover",         "gateway_costs"};
+  constexpr std::array names = {
+      "charges",       "refunds",         "disputes",     "transfers",      "gateway_fees",
+      "other_refunds", "disputed",        "owed",         "held",           "payable",
+      "receivable",    "takings",         "commission",   "cover",          "gateway_costs",
+      "counter_sales", "counter_refunds", "counter_owed", "counter_takings"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(LedgerAccount{})));
   return names.at(static_cast<std::size_t>(account) - 1);
 }
@@ -51,6 +52,17 @@ SaleAmounts Balances::sale_amounts() const {
           .owed = {-of[owed]},
           .fee = {-of[commission]},
           .net = {-of[takings] - of[held] - of[payable] - of[receivable] - of[transfers]}};
+}
+
+SaleAmounts Balances::amounts_with_counter() const {
+  using enum LedgerAccount;
+  const Balances& of = *this;
+  SaleAmounts all = sale_amounts();
+  all.gross.minor += of[counter_sales];
+  all.refunded.minor -= of[counter_refunds];
+  all.owed.minor -= of[counter_owed];
+  all.net.minor -= of[counter_takings];
+  return all;
 }
 
 bool is_balanced(std::span<const Posting> postings) {

@@ -32,8 +32,13 @@ enum class LedgerAccount : std::uint8_t {
   commission = 13,
   cover = 14,  // passes a resale's proceeds to the earlier sale; zero over all orders
   gateway_costs = 15,
+  // The seller's own money, at the box office. These four add up to zero.
+  counter_sales = 16,
+  counter_refunds = 17,
+  counter_owed = 18,  // to buyers, by the seller
+  counter_takings = 19,
 };
-constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::gateway_costs; }
+constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::counter_takings; }
 [[nodiscard]] std::string_view name_of(LedgerAccount account);
 [[nodiscard]] constexpr bool is_at_gateway(LedgerAccount account) {
   return account <= LedgerAccount::gateway_fees;
@@ -57,7 +62,8 @@ class Balances {
   void add(std::span<const Posting> postings, std::int64_t sign = 1);
   [[nodiscard]] std::vector<Posting> postings() const;  // of the accounts that are not zero
   [[nodiscard]] std::int64_t at_gateway() const;
-  [[nodiscard]] SaleAmounts sale_amounts() const;
+  [[nodiscard]] SaleAmounts sale_amounts() const;  // of the money that the shop handles
+  [[nodiscard]] SaleAmounts amounts_with_counter() const;
   bool operator==(const Balances&) const = default;
 
  private:

@@ -70,7 +70,8 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   }
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
-  if (order.is_free()) return accept(paid_for_nothing(order.buyer, start, now));
+  if (order.is_free() || (start.books && start.books->counter))
+    return accept(paid_without_gateway(order.buyer, start, now));
   return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,
                                        start.books}});
 }
@@ -281,7 +282,10 @@ Order::Decision handle(const Order::State& order, const Order::CallOff&, TimeMs)
 
 template <class Command>
 Order::Decision handle(const Order::State& order, const Command& command, TimeMs now) {
-  return decide_books(order, command, now);
+  if constexpr (requires { decide_records(order, command); })
+    return decide_records(order, command);
+  else
+    return decide_books(order, command, now);
 }
 
 using Effects = std::vector<Order::Effect>;
@@ -363,17 +367,19 @@ Order::Decision handle(const Order::State& order, const Order::Remind& remind, T
 // ---- what an event sets off at once, and its reminder again until the answer is recorded
 
 void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
-  if (e.terms.uses_intent || order.is_free()) return;
+  if (e.terms.uses_intent || order.is_free() || (e.books && e.books->counter)) return;
   out.emplace_back(Order::ChargeCard{
       e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
 }
 
 void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
   out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/true, e.at});
+  tell_voucher(order, /*is_used=*/true, out);
 }
 
 void set_off(const Order::State& order, const Order::Cancelled& e, Effects& out) {
   out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/false, e.at});
+  tell_voucher(order, /*is_used=*/false, out);
   if (e.reason == Order::Reason::payment_unclear && !payment_in_flight(order).terms.uses_intent)
     out.emplace_back(Order::LookUp{charge_again(order, payment_in_flight(order))});
 }
@@ -413,6 +419,11 @@ void set_off(const Order::State&, const Order::DeadlineMoved&, Effects&) {}
 void set_off(const Order::State&, const Order::ShowChanged&, Effects&) {}
 void set_off(const Order::State&, const Order::BooksChanged&, Effects&) {}
 void set_off(const Order::State&, const Order::PaymentAdopted&, Effects&) {}
+void set_off(const Order::State&, const Order::SeatsMoved&, Effects&) {}
+void set_off(const Order::State&, const Order::MessageSent&, Effects&) {}
+void set_off(const Order::State&, const Order::ContactSet&, Effects&) {}
+void set_off(const Order::State&, const Order::ContactErased&, Effects&) {}
+void set_off(const Order::State&, const Order::DocumentIssued&, Effects&) {}
 
 // ---- events
 
@@ -589,6 +600,11 @@ void apply(Order::State& order, const Order::ShowChanged& e) {
   if (!order.told || order.told->changed_at != e.changed_at)
     order.told = Order::ToldOfChange{e.changed_at, {}};
   order.told->holders.push_back(e.holder);
+}
+
+template <class Event>
+void apply(Order::State& order, const Event& e) {
+  apply_record(order, e);
 }
 
 void post(Order::State& order, const Entry& entry) {

@@ -35,6 +35,8 @@
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
 #include "actors/market/domain/sales/books.hpp"
+#include "actors/market/domain/sales/contact.hpp"
+#include "actors/market/domain/sales/document.hpp"
 #include "actors/market/domain/sales/ledger.hpp"
 #include "actors/market/domain/sales/order_parts.hpp"
 #include "actors/market/domain/sales/payment.hpp"
@@ -51,6 +53,8 @@ struct Order {
   static constexpr std::size_t tickets_max = 100;  // each after the first allows one more refund
   // The charge of an order that costs nothing. No gateway knows it.
   static constexpr std::string_view no_charge = "free";
+  static constexpr std::string_view counter_charge = "box_office";  // likewise
+  static constexpr std::uint64_t contact_changes_max = 20;
   // How long a charge that the gateway could not find is still looked for.
   static constexpr DurationMs recheck_ms_max = DurationMs{90} * 24 * 3'600'000;
 
@@ -156,6 +160,7 @@ struct Order {
     AddedField<std::string, 13> void_reason = {};  // voids the tickets, and refunds nothing
     // The allocator updates the tickets in the same transaction.
     AddedField<bool, 13> is_cleared = {};
+    AddedField<UserId, 13> member = {};  // who asks, for a sale at the box office
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is
@@ -277,11 +282,32 @@ struct Order {
     bool is_closed = false;
     bool operator==(const NoteHolder&) const = default;
   };
+  struct MoveSeats {  // only from the allocator, which has checked why_not_moved()
+    static constexpr std::uint16_t since = 13;
+    std::vector<SeatMove> moves;
+    bool operator==(const MoveSeats&) const = default;
+  };
+  struct SendMessage {  // likewise
+    static constexpr std::uint16_t since = 13;
+    SentMessage message;
+    bool operator==(const SendMessage&) const = default;
+  };
+  struct SetContact {  // an empty one erases all earlier ones; the caller has checked who asks
+    static constexpr std::uint16_t since = 13;
+    Contact contact;
+    bool operator==(const SetContact&) const = default;
+  };
+  struct NoteDocument {  // ignored unless it is the order's next one
+    static constexpr std::uint16_t since = 13;
+    Document document;
+    bool operator==(const NoteDocument&) const = default;
+  };
   using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
                                Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
                                NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange, OpenBooks,
                                NoteCover, NoteStanding, UndoResale, FollowShowEnd, FinishClearing,
-                               Offset, Instruct, AdoptPayment, Reinstate, NoteHandback, NoteHolder>;
+                               Offset, Instruct, AdoptPayment, Reinstate, NoteHandback, NoteHolder,
+                               MoveSeats, SendMessage, SetContact, NoteDocument>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   // decide() sets each `entry`, if the payment has books and the event changes its position.
@@ -439,11 +465,39 @@ struct Order {
     AddedField<bool, 13> is_undone = {};
     bool operator==(const PaymentAdopted&) const = default;
   };
+  struct SeatsMoved {
+    UserId buyer;
+    std::vector<SeatMove> moves;
+    bool operator==(const SeatsMoved&) const = default;
+  };
+  struct MessageSent {
+    UserId buyer;
+    SentMessage message;
+    bool operator==(const MessageSent&) const = default;
+  };
+  struct ContactSet {
+    static constexpr bool is_erasable = true;
+    UserId buyer;
+    UserId seller;  // who can search for it
+    Contact contact;
+    bool operator==(const ContactSet&) const = default;
+  };
+  struct ContactErased {
+    static constexpr bool is_erasing = true;
+    UserId buyer;
+    bool operator==(const ContactErased&) const = default;
+  };
+  struct DocumentIssued {
+    UserId buyer;
+    Document document;
+    bool operator==(const DocumentIssued&) const = default;
+  };
   using Event =
       std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue, Refunded,
                    RefundRefused, OperatorSettled, IntentChanged, RefundChanged, DisputeChanged,
                    TransferReversed, TicketReturned, RecheckScheduled, TicketResold, CalledOff,
-                   DeadlineMoved, ShowChanged, BooksChanged, PaymentAdopted>;
+                   DeadlineMoved, ShowChanged, BooksChanged, PaymentAdopted, SeatsMoved,
+                   MessageSent, ContactSet, ContactErased, DocumentIssued>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -474,6 +528,9 @@ struct Order {
     // Also recognises sandbox charges that have no recorded terms.
     [[nodiscard]] PaymentMode mode() const;
     [[nodiscard]] bool is_test() const;  // no real money moved
+    [[nodiscard]] const CounterSale* counter() const {
+      return books && books->counter ? &*books->counter : nullptr;
+    }
     [[nodiscard]] bool is_challenged() const;
     [[nodiscard]] bool has_open_intent() const;
     [[nodiscard]] const Refund* find_refund(const RefundId& refund) const;
@@ -503,7 +560,15 @@ struct Order {
     bool is_called_off = false;
     AddedField<ToldOfChange, 13> told = {};  // of the show's latest change
     AddedField<bool, 13> is_lost = {};       // true or empty: see AdoptPayment
+    AddedField<Contact, 13> contact = {};
+    AddedField<std::uint64_t, 13> contact_changes = {};
+    AddedField<std::vector<Document>, 13> documents = {};  // never an empty list
+    AddedField<std::vector<SentMessage>, 13> messages = {};
     bool operator==(const State&) const = default;
+    // Null unless it was sold at the box office.
+    [[nodiscard]] const CounterSale* counter() const {
+      return payments.empty() ? nullptr : payments.front().counter();
+    }
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
     }
@@ -589,8 +654,14 @@ struct Order {
     UserId holder;
     bool operator==(const CheckHolder&) const = default;
   };
+  struct TellVoucher {  // if this is lost, the voucher's own reminder reads the order
+    VoucherId voucher;
+    OrderId attempt;
+    bool is_used = false;
+    bool operator==(const TellVoucher&) const = default;
+  };
   using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats,
-                              AskClearing, CheckHolder>;
+                              AskClearing, CheckHolder, TellVoucher>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Then all commands that do not make an order get

@@ -122,7 +122,7 @@ std::uint64_t attempts_of(const Order::Payment& payment) {
 
 bool can_retry(const Order::State& order, const Order::Payment& payment) {
   const bool has_refunds = payment.terms.uses_intent || order.captured_payment() == &payment;
-  return has_refunds && !payment.has_dispute_in(Dispute::Status::open) &&
+  return has_refunds && !payment.counter() && !payment.has_dispute_in(Dispute::Status::open) &&
          !has_refund_in(payment, Refund::Status::requested) &&
          payment.refunds.size() < reported_records_max && unsent_debt(order, payment) != Money{};
 }

@@ -140,12 +140,26 @@ Order::Decision decide_books(const Order::State&, const Order::Offset&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::Instruct&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::AdoptPayment&, TimeMs);
 
+// ---- order_records.cpp
+
+Order::Decision decide_records(const Order::State&, const Order::MoveSeats&);
+Order::Decision decide_records(const Order::State&, const Order::SendMessage&);
+Order::Decision decide_records(const Order::State&, const Order::SetContact&);
+Order::Decision decide_records(const Order::State&, const Order::NoteDocument&);
+void apply_record(Order::State&, const Order::SeatsMoved&);
+void apply_record(Order::State&, const Order::MessageSent&);
+void apply_record(Order::State&, const Order::ContactSet&);
+void apply_record(Order::State&, const Order::ContactErased&);
+void apply_record(Order::State&, const Order::DocumentIssued&);
+
 // ---- order_shows.cpp
 
 [[nodiscard]] Order::Decision place_order(const Order::Place& place, TimeMs now);
-[[nodiscard]] std::vector<Order::Event> paid_for_nothing(const UserId& buyer,
-                                                         const Order::StartPayment& start,
-                                                         TimeMs now);
+// For an order that is free, or that is paid at the box office.
+[[nodiscard]] std::vector<Order::Event> paid_without_gateway(const UserId& buyer,
+                                                             const Order::StartPayment& start,
+                                                             TimeMs now);
+void tell_voucher(const Order::State& order, bool is_used, std::vector<Order::Effect>& effects);
 // O8: the events that the state calls for.
 [[nodiscard]] std::vector<Order::Event> follow_call_off(const Order::State& order, TimeMs now);
 [[nodiscard]] Order::TellTicket outcome_of_return(const TicketReturn& returned);

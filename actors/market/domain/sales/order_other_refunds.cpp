@@ -35,6 +35,7 @@ std::vector<TicketId> tickets_to_take_back(const Order::State& order, const Refu
 Order::Decision settle_owed_refund(const Order::State& order,
                                    const Order::OperatorSettled& verdict) {
   OrderChange change{order, verdict.payment, verdict.at};
+  if (order.counter()) return reject(Rejection::payment_settled);  // it is not the shop's debt
   withdraw_waiting_refunds(change);
   const auto& refunds = change.payment().refunds;
   const Money owed = unsent_debt(change.order(), change.payment());

@@ -6,23 +6,32 @@
 #include <vector>
 
 #include "actors/market/domain/ids.hpp"
-#include "actors/market/domain/money.hpp"
+#include "actors/market/domain/pricing.hpp"
 
 namespace usher {
 
 struct OrderedSeat {
   TicketId ticket;
-  Money price;
+  Money price;  // what the buyer pays
   std::string category = {};
   std::string section = {};  // the labels are empty for general admission
   std::string row = {};
   std::string number = {};
-  std::uint64_t capacity = 0;  // of its quota when it was ordered, for `verify`
+  std::uint64_t capacity = 0;             // of its quota when it was ordered, for `verify`
+  AddedField<PriceParts, 13> parts = {};  // unless all are zero
   bool operator==(const OrderedSeat&) const = default;
 };
 
 // "Stalls, row A, seat 7", or the category for general admission.
 [[nodiscard]] std::string seat_text(const OrderedSeat& seat);
+
+// The code that an order was placed with.
+struct UsedCode {
+  VoucherId voucher;
+  std::string text;
+  std::optional<OrderId> attempt;  // its reservation, if the voucher counts its uses
+  bool operator==(const UsedCode&) const = default;
+};
 
 struct OrderedShow {
   ShowId id;
@@ -30,7 +39,27 @@ struct OrderedShow {
   std::vector<OrderedSeat> seats = {};
   std::uint64_t limit_per_buyer = 0;  // when it was ordered, for `verify`; 0: none
   bool is_offer = false;              // placed for a buyer on the waiting list
+  AddedField<std::uint64_t, 13> tax_rate = {};
+  AddedField<UsedCode, 13> code = {};
   bool operator==(const OrderedShow&) const = default;
+
+  // Rounds the tax once, for the total, and spreads it over the seats.
+  void add_tax(std::uint64_t rate);
+};
+
+// A ticket of the order is exchanged for another seat at the same price.
+struct SeatMove {
+  TicketId from;
+  OrderedSeat to;
+  UserId holder;
+  bool operator==(const SeatMove&) const = default;
+};
+
+// A holder who has been sent one of the show's messages.
+struct SentMessage {
+  std::uint64_t number = 0;  // from 1
+  UserId holder;
+  bool operator==(const SentMessage&) const = default;
 };
 
 // The order buys a ticket second-hand.

@@ -238,8 +238,9 @@ void record_refund(OrderChange& change, Refund refund) {
                              payment.reversed == Money{} &&
                              !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
                              books.credited == Money{} && books.covers.empty() && !books.resale;
-  if (!moves_money) refund.status = Refund::Status::succeeded;
-  if (moves_money && payment.books && !refund.reverses_transfer && !is_advanced && !is_operators) {
+  const bool is_settled = !moves_money || books.counter;
+  if (is_settled) refund.status = Refund::Status::succeeded;
+  if (!is_settled && payment.books && !refund.reverses_transfer && !is_advanced && !is_operators) {
     OrderChange trial{change.order(), payment.id, change.now()};
     trial.record<Order::RefundChanged>(refund);
     if (position_of(trial.order(), trial.payment())[LedgerAccount::receivable] > 0)
@@ -247,7 +248,7 @@ void record_refund(OrderChange& change, Refund refund) {
   }
   change.record<Order::RefundChanged>(std::move(refund));
   if (books.needs_review) fail_uncovered_requests(change);  // nothing would cover it
-  if (!moves_money) take_back_tickets(change);
+  if (is_settled) take_back_tickets(change);
 }
 
 bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) {
@@ -338,6 +339,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   Refund refund{.id = request.refund, .relist = request.relist, .at = now};
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
   if (request.by_holder) refund.origin = Refund::Origin::holder;
+  if (payment->counter()) refund.member = request.member;
   if (request.amount) {
     Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
     for (const LineItem& item : items)  // the resale has paid the buyer for it
@@ -393,6 +395,7 @@ Order::Decision note_resale(const Order::State& order, const TicketResale& resal
 std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment || is_disputed(*payment)) return {};
+  if (payment->counter() && !order.is_free()) return {};  // owed until the box office pays it out
   auto bytes = payment->id.bytes();
   bytes.back() ^= 2U;
   Refund refund{.id = RefundId{bytes},

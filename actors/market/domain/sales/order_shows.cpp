@@ -12,6 +12,24 @@ std::string seat_text(const OrderedSeat& seat) {
   return text + "seat " + seat.number;
 }
 
+std::string_view name_of(Tender tender) {
+  if (tender == Tender::cash) return "cash";
+  return tender == Tender::terminal ? "terminal" : "complimentary";
+}
+
+void OrderedShow::add_tax(std::uint64_t rate) {
+  tax_rate = rate;
+  std::vector<Money> prices;
+  Money total;
+  for (const OrderedSeat& seat : seats) total.minor += prices.emplace_back(seat.price).minor;
+  const std::vector<Money> taxes = spread(tax_in(total, rate), prices);
+  for (std::size_t i = 0; i < seats.size(); ++i) {
+    PriceParts parts = seats[i].parts.value_or(PriceParts{});
+    parts.tax = taxes[i];
+    if (parts != PriceParts{}) seats[i].parts = parts;
+  }
+}
+
 std::vector<LineItem> Order::State::items() const {
   const Payment* payment = captured_payment();
   const Money fee = payment ? payment->terms.fee : Money{};
@@ -87,10 +105,20 @@ void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& 
     effects.emplace_back(Order::outcome_for_seats(order));
 }
 
-std::vector<Order::Event> paid_for_nothing(const UserId& buyer, const Order::StartPayment& start,
-                                           TimeMs now) {
-  return {Order::PaymentStarted{buyer, start.payment, {}, now, {}, start.books},
-          Order::Paid{buyer, start.payment, std::string{Order::no_charge}, now}};
+std::vector<Order::Event> paid_without_gateway(const UserId& buyer,
+                                               const Order::StartPayment& start, TimeMs now) {
+  const bool is_at_counter = start.books && start.books->counter;
+  const std::string charge{is_at_counter ? Order::counter_charge : Order::no_charge};
+  return {
+      Order::PaymentStarted{
+          buyer, start.payment, {}, now, is_at_counter ? start.terms : PaymentTerms{}, start.books},
+      Order::Paid{buyer, start.payment, charge, now}};
+}
+
+void tell_voucher(const Order::State& order, bool is_used, std::vector<Order::Effect>& effects) {
+  if (!order.show || !order.show->code) return;
+  const UsedCode& code = *order.show->code;
+  if (code.attempt) effects.emplace_back(Order::TellVoucher{code.voucher, *code.attempt, is_used});
 }
 
 Order::Decision place_order(const Order::Place& place, TimeMs now) {

@@ -83,6 +83,7 @@ struct Refund {
   AddedField<std::uint64_t, 13> attempt = {};
   // True or empty. It is not sent until the payee's money covers it.
   AddedField<bool, 13> awaits_cover = {};
+  AddedField<UserId, 13> member = {};  // who paid it out at the box office
   bool operator==(const Refund&) const = default;
 
   [[nodiscard]] bool is_accepted() const {

@@ -158,6 +158,13 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
   Balances position;
   if (!payment.has_charge()) return position;
   const auto money = position_rules::division_of(order, payment);
+  if (payment.counter()) {
+    position.add(counter_sales, order.total().minor);
+    position.add(counter_refunds, -money.gone.sent);
+    position.add(counter_owed, -money.owed);
+    position.add(counter_takings, -money.kept);
+    return position;
+  }
   position.add(charges, order.total().minor);
   position.add(refunds, -money.gone.sent - money.gone.dashboard);
   position.add(other_refunds, -money.gone.manual);
@@ -229,6 +236,14 @@ bool is_passed_on(const Order::State& order, const TicketId& ticket) {
 bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::is_standing_request(refund) && refund.names(ticket);
+  });
+}
+
+bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
+                             const TicketId& ticket) {
+  return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
+    if (refund.status != Refund::Status::requested) return false;
+    return refund.tickets.empty() ? refundable(order, payment) == Money{} : refund.names(ticket);
   });
 }
 
@@ -332,6 +347,21 @@ std::vector<Money> shortfalls_of(const Order::State& order) {
   return spread({std::min(unasked, whole)}, prices);
 }
 
+std::vector<Money> kept_by_line(const Order::State& order) {
+  const Order::Payment& payment = *order.captured_payment();
+  const std::int64_t kept = std::clamp<std::int64_t>(
+      position_rules::division_of(order, payment).kept, 0, order.total().minor);
+  std::vector<Money> prices;
+  std::vector<Money> left;
+  std::int64_t all_left = 0;
+  for (const LineItem& line : order.items()) {
+    prices.push_back(line.price);
+    left.push_back({line.price.minor - position_rules::due_for_line(order, payment, line)});
+    all_left += left.back().minor;
+  }
+  return spread({kept}, kept <= all_left ? left : prices);
+}
+
 Money proceeds_of(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment) return {};
@@ -349,12 +379,7 @@ std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
                                                   const TicketId& ticket) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment || order.find_resale(ticket)) return std::nullopt;
-  const auto takes_it_back = [&](const Refund& refund) {
-    if (refund.status != Refund::Status::requested) return false;
-    return refund.tickets.empty() ? refundable(order, *payment) == Money{} : refund.names(ticket);
-  };
-  if (order.find_return(ticket) ||
-      std::any_of(payment->refunds.begin(), payment->refunds.end(), takes_it_back))
+  if (order.find_return(ticket) || has_requested_refund_of(order, *payment, ticket))
     return Ticket::Restriction::refund;
   if (payment->has_dispute_in(Dispute::Status::open) ||
       payment->has_dispute_in(Dispute::Status::inquiry))
@@ -364,7 +389,7 @@ std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
 
 SaleAmounts Order::State::amounts() const {
   const Payment* payment = captured_payment();
-  return payment ? balances_of(*this, *payment).sale_amounts() : SaleAmounts{};
+  return payment ? balances_of(*this, *payment).amounts_with_counter() : SaleAmounts{};
 }
 
 }  // namespace usher

@@ -29,6 +29,9 @@ namespace usher {
 
 // A refund of the ticket was requested and not refused, so its price is the buyer's.
 [[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
+// A refund that will take the ticket back is waiting for the gateway.
+[[nodiscard]] bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
+                                           const TicketId& ticket);
 // The ticket was taken back, and has gone on sale or to its reseller.
 [[nodiscard]] bool is_passed_on(const Order::State& order, const TicketId& ticket);
 // What is owed, and in no refund that is under way.
@@ -43,6 +46,8 @@ namespace usher {
 
 // ---- the payee
 
+// What stays of each line of a paid order, before the commission.
+[[nodiscard]] std::vector<Money> kept_by_line(const Order::State& order);
 [[nodiscard]] bool pays_out(const Order::Payment& payment);
 // The part of the gateway's own transfer that is known to be reversed.
 [[nodiscard]] Money reversed_of(const Order::Payment& payment);

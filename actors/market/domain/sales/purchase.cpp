@@ -27,6 +27,7 @@ Order::Placed placed_by(const TicketId& ticket, const Ticket::ResaleReserved& re
     const OrderedSeat ordered{ticket,       listing.price, reserved.category.value_or(""),
                               seat.section, seat.row,      seat.number};
     placed.show = OrderedShow{*listing.show, listing.owner, {ordered}};
+    if (reserved.tax_rate) placed.show->add_tax(*reserved.tax_rate);
   }
   return placed;
 }

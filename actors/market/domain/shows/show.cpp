@@ -52,6 +52,9 @@ std::string fault_of_category(const Show::State& show, const Show::CategoryIndex
                               const Show::Category& category) {
   if (category.capacity > Show::places_max)
     return "A show can have at most " + std::to_string(Show::places_max) + " places";
+  if (const auto& grid = show.details.grid;
+      grid && price_ticket(category.price, show.details.pricing()).total > grid->most)
+    return about(category.name) + "costs more than the shop allows, with its fee and tax";
   if (category.shares.empty()) return {};
   if (category.capacity) return about(category.name) + "cannot have a capacity and share another's";
   const auto owner = index.find(category.shares);
@@ -249,6 +252,18 @@ Outcome handle(const Show::State& show, const Show::MarkSeats& wanted, TimeMs) {
   return checked(&show, {Show::SeatsMarked{std::move(marks)}});
 }
 
+Outcome handle(const Show::State& show, const Show::Announce& announce, TimeMs now) {
+  if (!may(announce.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
+  if (show.messages &&
+      std::ranges::count(*show.messages, announce.message.id, &ShowMessage::id) > 0)
+    return Events{};
+  if (!show.is_listed()) return invalid("A draft or a cancelled show has no holders to write to");
+  if (show.messages_left(now) == 0) return refused(Rejection::too_many_messages);
+  ShowMessage message = announce.message;
+  message.at = now;
+  return Events{Show::Announced{std::move(message)}};
+}
+
 Outcome events_for_model(const Show::State& show, const Show::Model& model, TimeMs now) {
   auto events = edit_events(show, merged_edit(show, model), now);
   if (!events) return events;
@@ -324,8 +339,25 @@ void start_follow_up(Show::State& show, TimeMs at) {
   show.follow_up_at = std::max(at, show.follow_up_at.value_or(0) + 1);
 }
 
+void note_former_names(Show::State& show, const std::vector<Show::Rename>& renames) {
+  std::vector<Show::Rename> all = show.former_names.value_or(std::vector<Show::Rename>{});
+  for (Show::Rename& each : all) each.to = renamed(each.to, renames);
+  all.insert(all.begin(), renames.begin(), renames.end());
+  all.resize(std::min(all.size(), Show::categories_max));
+  show.former_names = std::move(all);
+}
+
+void fold(Show::State& show, const Show::Announced& event) {
+  start_follow_up(show, event.message.at);
+  if (!show.messages) show.messages.emplace();
+  show.messages->emplace_back(event.message).at = show.follow_up_at.value();
+}
+
 void fold(Show::State& show, const Show::Edited& event) {
-  if (event.renames) rename_groups(show, *event.renames);
+  if (event.renames) {
+    rename_groups(show, *event.renames);
+    note_former_names(show, *event.renames);
+  }
   if (event.follows_up) {
     start_follow_up(show, event.at);
     if (Occasion before = show.details.occasion(); before != event.details.occasion())
@@ -376,6 +408,7 @@ void fold(Show::State& show, const Show::TakenDown& event) {
   details.description = details.venue = details.organizer = "";
   details.address.reset();
   show.notice.reset();
+  show.messages.reset();
   if (show.origin) show.origin->model = {};
   show.is_taken_down = true;
   if (show.was_published) start_follow_up(show, event.at);
@@ -425,6 +458,34 @@ std::string Show::StoredPlan::category_for(const std::string& name_in_plan) cons
 const SeatMarks& Show::State::seat_marks() const {
   static const SeatMarks none;
   return marks ? *marks : none;
+}
+
+std::optional<std::size_t> Show::State::category_once_named(const std::string& name) const {
+  const CategoryIndex index{categories};
+  const auto found = index.find(name);
+  if (found || !former_names) return found;
+  const std::string wanted = folded(name);
+  for (const Rename& each : *former_names)
+    if (folded(each.from) == wanted) return index.find(each.to);
+  return std::nullopt;
+}
+
+bool Show::State::has_hidden_categories() const {
+  return std::ranges::any_of(categories,
+                             [](const Category& each) { return each.is_hidden.has_value(); });
+}
+
+std::size_t Show::State::messages_left(TimeMs now) const {
+  constexpr DurationMs day_ms = 86'400'000;
+  if (!messages) return ShowMessage::per_day_max;
+  const auto recent = static_cast<std::size_t>(std::ranges::count_if(
+      *messages, [now](const ShowMessage& each) { return now - each.at < day_ms; }));
+  return std::min(ShowMessage::per_show_max - messages->size(),
+                  ShowMessage::per_day_max - std::min(recent, ShowMessage::per_day_max));
+}
+
+Pricing Show::Details::pricing() const {
+  return {tax.as_optional(), fee.value_or(BookingFee{}), grid.value_or(PriceGrid{})};
 }
 
 bool Show::State::takes_plan_of(const Model& model) const {

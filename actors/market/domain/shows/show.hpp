@@ -21,10 +21,12 @@
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/pricing.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
 #include "actors/market/domain/shows/seat_marks.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/domain/shows/show_message.hpp"
 #include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 
@@ -56,7 +58,11 @@ struct Show {
     AddedField<std::string, 13> address = {};
     AddedField<TimeMs, 13> doors_at = {};
     AddedField<TimeMs, 13> ends_at = {};  // default: see Occasion
+    AddedField<SalesTax, 13> tax = {};    // then its sales get invoices
+    AddedField<BookingFee, 13> fee = {};
+    AddedField<PriceGrid, 13> grid = {};  // set with either
     bool operator==(const Details&) const = default;
+    [[nodiscard]] Pricing pricing() const;
     [[nodiscard]] Occasion occasion() const;
     [[nodiscard]] std::string searchable_text() const;
     // The doors, the end and the end of the sale move with the start.
@@ -67,6 +73,7 @@ struct Show {
     Money price;                            // may be zero
     std::optional<std::uint64_t> capacity;  // general admission
     std::string shares;                     // name of the category whose places it sells, or empty
+    AddedField<bool, 13> is_hidden = {};    // true or empty: it needs a code, or the box office
     bool operator==(const Category&) const = default;
   };
   // A category as the plan names it.
@@ -202,8 +209,14 @@ struct Show {
     std::optional<CommonMove> move;
     bool operator==(const Follow&) const = default;
   };
+  struct Announce {  // its follow-up mails each holder once
+    static constexpr std::uint16_t since = 13;
+    UserId by;
+    ShowMessage message;
+    bool operator==(const Announce&) const = default;
+  };
   using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind,
-                               TakeDown, MarkSeats, Follow>;
+                               TakeDown, MarkSeats, Follow, Announce>;
 
   struct Created {
     UserId seller;
@@ -253,8 +266,12 @@ struct Show {
     Origin origin;
     bool operator==(const Followed&) const = default;
   };
+  struct Announced {
+    ShowMessage message;
+    bool operator==(const Announced&) const = default;
+  };
   using Event = std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved,
-                             CancellationFinished, TakenDown, SeatsMarked, Followed>;
+                             CancellationFinished, TakenDown, SeatsMarked, Followed, Announced>;
 
   // A change of which the holders are told.
   struct Notice {
@@ -281,8 +298,15 @@ struct Show {
     AddedField<bool, 13> is_taken_down = {};   // true or empty
     AddedField<SeatMarks, 13> marks = {};      // never an empty list
     AddedField<Origin, 13> origin = {};
+    // Each former name of a category with its present one, for codes. At most categories_max.
+    AddedField<std::vector<Rename>, 13> former_names = {};
+    AddedField<std::vector<ShowMessage>, 13> messages = {};  // oldest first
     bool operator==(const State&) const = default;
 
+    // By its present name, or else by a former one.
+    [[nodiscard]] std::optional<std::size_t> category_once_named(const std::string& name) const;
+    [[nodiscard]] bool has_hidden_categories() const;
+    [[nodiscard]] std::size_t messages_left(TimeMs now) const;  // that may be sent at once
     [[nodiscard]] const SeatMarks& seat_marks() const;
     // It is a draft, has no plan of its own, and lacks that of the model.
     [[nodiscard]] bool takes_plan_of(const Model& model) const;

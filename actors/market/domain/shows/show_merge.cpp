@@ -17,7 +17,8 @@ Show::Details merged_details(Show::Details own, const Show::Model& before,
   follow(own, before.details.moved_to(own.starts_at), after.details.moved_to(own.starts_at),
          &D::title, &D::description, &D::venue, &D::organizer, &D::address, &D::doors_at,
          &D::ends_at, &D::sale_opens_at, &D::sale_closes_at, &D::limit_per_buyer, &D::waiting_room,
-         &D::offer_ms, &D::resale_cap_percent);
+         &D::offer_ms, &D::resale_cap_percent, &D::tax, &D::fee);
+  if (!own.grid) own.grid = after.details.grid;
   return own;
 }
 
@@ -54,7 +55,7 @@ std::vector<Show::Category> merged_categories(const Show::State& show, const Sho
     if (next) {
       C old = before.categories[*found];
       old.shares = renamed(old.shares, renames);
-      follow(own, old, *next, &C::price, &C::capacity, &C::shares);
+      follow(own, old, *next, &C::price, &C::capacity, &C::shares, &C::is_hidden);
       own.name = next->name;
     }
     merged.push_back(std::move(own));

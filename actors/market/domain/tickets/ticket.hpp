@@ -112,6 +112,7 @@ struct Ticket {
   struct Relist {  // its order was refunded; recorded as Released
     OrderId order;
     TimeMs returned_at;
+    AddedField<bool, 13> is_move = {};  // true or empty: the order has another seat instead
     bool operator==(const Relist&) const = default;
   };
   struct Void {  // its order was refunded, and it does not go back on sale
@@ -147,6 +148,7 @@ struct Ticket {
     Claimant by;
     UserId to;
     CodeId code;
+    AddedField<bool, 13> is_move = {};  // true or empty: `to` held the seat that this one replaces
     bool operator==(const Reissue&) const = default;
   };
   struct OfferResale {
@@ -184,6 +186,7 @@ struct Ticket {
     UserId buyer;
     TimeMs deadline = 0;
     std::string category = {};
+    std::optional<std::uint64_t> tax_rate = {};  // of the show
     bool operator==(const ReserveResale&) const = default;
   };
   // As EndResale, but a reserved offer ends when its hold does.
@@ -253,6 +256,7 @@ struct Ticket {
     Listing listing;
     OrderId order;
     TimeMs at;  // when the order ended
+    AddedField<bool, 13> is_move = {};
     bool operator==(const Released&) const = default;
   };
   struct Sold {
@@ -279,7 +283,8 @@ struct Ticket {
     UserId reseller;
     bool by_payout = false;
     Seat seat = {};
-    AddedField<std::string, 13> category = {};  // the name of the seat's
+    AddedField<std::string, 13> category = {};    // the name of the seat's
+    AddedField<std::uint64_t, 13> tax_rate = {};  // if the seller, not the reseller, is paid
     bool operator==(const ResaleReserved&) const = default;
   };
 
@@ -305,6 +310,7 @@ struct Ticket {
     CodeId voided;
     CodeId code;
     TimeMs at;
+    AddedField<bool, 13> is_move = {};
     bool operator==(const Reissued&) const = default;
   };
   struct ResaleOffered {

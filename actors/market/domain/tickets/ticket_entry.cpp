@@ -183,7 +183,10 @@ Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Relea
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Relist& relist, TimeMs) {
-  return take_back(ticket, relist.order, relist.returned_at, /*relists=*/true);
+  auto decided = take_back(ticket, relist.order, relist.returned_at, /*relists=*/true);
+  for (Ticket::Event& event : decided->events)
+    if (auto* released = std::get_if<Ticket::Released>(&event)) released->is_move = relist.is_move;
+  return decided;
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Void& refund, TimeMs) {
@@ -216,7 +219,8 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reissue& reis
   if (sale->reissues >= Ticket::reissues_max) return reject(Rejection::too_many_reissues);
   Steps steps{ticket};
   if (reissue.to != reissue.by.user) steps.end_open_resale();
-  steps.amend(Ticket::Reissued{reissue.by.user, reissue.to, sale->code_id(), reissue.code, now});
+  steps.amend(Ticket::Reissued{reissue.by.user, reissue.to, sale->code_id(), reissue.code, now,
+                               reissue.is_move});
   return steps.finish();
 }
 
@@ -290,6 +294,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale
       ticket.listing,   reserve.order,       reserve.buyer,    now,
       reserve.deadline, *resale.sale.holder, resale.by_payout, ticket.seat};
   if (!reserve.category.empty()) reserved.category = reserve.category;
+  if (!resale.by_payout) reserved.tax_rate = reserve.tax_rate;
   return Steps{ticket}.record(std::move(reserved)).finish();
 }
 

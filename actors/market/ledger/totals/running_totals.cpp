@@ -29,7 +29,8 @@ Answered<std::invoke_result_t<Read, const RunningTotals::Followed&>> RunningTota
     caught_up = count_unopened(shard, followed).and_then([&] { return read_log(shard, followed); });
   constexpr std::size_t unopened_bytes = 320;
   if (followed.next != before)
-    own.bytes = followed.totals.bytes() + followed.unopened.size() * unopened_bytes;
+    own.bytes = followed.totals.bytes() + followed.contacts.bytes() +
+                followed.unopened.size() * unopened_bytes;
   if (!caught_up) return tl::unexpected{caught_up.error()};
   return reader(followed);
 }
@@ -64,6 +65,17 @@ Answered<void> RunningTotals::see(const Record& record, Followed& followed) cons
       followed.totals.add_admissions(*show, 1);
     if (show && Ticket::change_in<Ticket::AdmissionUndone>(*event))
       followed.totals.add_admissions(*show, -1);
+    return {};
+  }
+  if (record.type == static_cast<std::uint16_t>(RecordType::order_contact_set) ||
+      record.type == static_cast<std::uint16_t>(RecordType::order_contact_erased)) {
+    const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+    const auto order = key_of<Order>(record.stream);
+    if (!event || !order) return failed_with(Failure::unavailable);
+    if (const auto* set = std::get_if<Order::ContactSet>(&*event))
+      followed.contacts.set(*order, set->seller, set->contact);
+    else
+      followed.contacts.erase(*order);
     return {};
   }
   const auto line = line_in(journal_, record);
@@ -130,6 +142,12 @@ Answered<ShowSales> RunningTotals::sales_of(const ShowId& show) {
   return read(
       ShardMap{journal_.shard_count()}.shard_of(show.slot()),
       [&](const Followed& followed) { return followed.totals.sales_of(show, counts_tests_); });
+}
+
+Answered<std::set<OrderId>> RunningTotals::find_contacts(ShardNumber shard, const UserId& seller,
+                                                         const std::string& text) {
+  return read(shard,
+              [&](const Followed& followed) { return followed.contacts.find(seller, text); });
 }
 
 std::size_t RunningTotals::bytes() {

@@ -12,6 +12,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "actors/market/ledger/totals/contact_index.hpp"
 #include "actors/market/ledger/totals/ledger_lines.hpp"
 #include "actors/market/ledger/totals/shard_totals.hpp"
 
@@ -36,6 +37,8 @@ class RunningTotals {
   [[nodiscard]] Answered<std::vector<OrderId>> unopened_orders(ShardNumber shard,
                                                                std::size_t limit);
   [[nodiscard]] Answered<ShowSales> sales_of(const ShowId& show);
+  [[nodiscard]] Answered<std::set<OrderId>> find_contacts(ShardNumber shard, const UserId& seller,
+                                                          const std::string& text);
   [[nodiscard]] std::size_t bytes();  // an estimate; does not wait for a read
 
  private:
@@ -47,6 +50,7 @@ class RunningTotals {
     Offset next = 0;
     CommitStamp last_time = 0;  // of the record before it, to notice a log that was replaced
     ShardTotals totals;
+    ContactIndex contacts;
     std::map<OrderId, Unopened> unopened;
     std::vector<OrderId> stale;
   };

@@ -21,7 +21,7 @@ DurationMs bucket_width(DurationMs span) {
 }
 
 std::int64_t takings_in(const Balances& money) {
-  const SaleAmounts amounts = money.sale_amounts();
+  const SaleAmounts amounts = money.amounts_with_counter();
   return amounts.net.minor + amounts.fee.minor;
 }
 
@@ -129,7 +129,7 @@ ShowSales ShardTotals::sales_of(const ShowId& show, bool counts_tests) const {
     sales.buckets.push_back({start + std::ssize(sales.buckets) * sales.bucket_ms,
                              static_cast<std::uint64_t>(bucket.tickets), Money{bucket.takings}});
   sales.takings = {takings_in(total)};
-  sales.refunded = total.sale_amounts().refunded;
+  sales.refunded = total.amounts_with_counter().refunded;
   return sales;
 }
 

@@ -4,6 +4,7 @@
 
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/domain/sales/purchase.hpp"
+#include "actors/market/shows/allocation/order_terms.hpp"
 
 namespace usher {
 
@@ -202,6 +203,8 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   if (!join.category.empty()) {
     const auto category = inventory.category_named(join.category);
     if (!category) return tl::unexpected(category.error());
+    if (inventory.show().categories[*category].is_hidden)
+      return refused_for(Rejection::invalid_order, "A hidden category has no waiting list");
     wish.category = *category;
   }
   const auto* known = list.find(join.buyer);
@@ -233,6 +236,10 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
       request.answer.emplace(answer_with_order(hold.order));
     else
       request.answer.emplace(refused_for(Rejection::already_exists));
+    return;
+  }
+  if (hold.grant && now_ > hold.grant->place_by) {  // its use of the code may be released by now
+    request.answer.emplace(failed_with(Failure::timed_out));
     return;
   }
   const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();
@@ -268,6 +275,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
                                std::min(now_ + hold.hold_ms, show.trade_ends_at())};
   if (all_nodes_read_release_0_4())
     wanted.category = show.categories.at(ticket.state->seat.category).name;
+  if (show.details.tax) wanted.tax_rate = show.details.tax->rate;
   const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {
@@ -294,12 +302,13 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   Inventory& inventory = stock_->inventory;
   const Show::State& show = inventory.show();
   const std::string& title = show.details.title;
-  OrderedShow ordered{
-      inventory.id(), show.seller, {}, show.details.limit_per_buyer, placement.waiter.has_value()};
+  const Allocator::Hold* hold =
+      placement.request ? &std::get<Allocator::Hold>(placement.request->ask.command) : nullptr;
+  OrderedShow ordered = priced_order(inventory, hold, placement.picks);
   std::vector<Ticket::Command> holds;
   bool are_free = true;
   for (const Inventory::Pick& pick : placement.picks) {
-    const OrderedSeat& seat = ordered.seats.emplace_back(inventory.describe(pick));
+    const OrderedSeat& seat = ordered.seats[holds.size()];
     holds.emplace_back(
         Ticket::HoldSeat{{show.seller, title, seat.price, inventory.id()},
                          {pick.place, pick.category, seat.section, seat.row, seat.number},
@@ -329,13 +338,24 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   is_accepted &= transaction_.stage<Order>(id, std::move(place), now_).has_value();
   INVARIANT(is_accepted);
 
-  if (placement.waiter || !transaction_.seen<Order>(id).state->is_free()) return true;
-  Order::StartPayment free_of_charge{PaymentId{id.bytes()}, placement.buyer, {}};
-  if (all_nodes_read_release_0_4()) free_of_charge.books = Books{};
-  if (transaction_.stage<Order>(id, free_of_charge, now_))
+  if (hold && (hold->counter || transaction_.seen<Order>(id).state->is_free()))
+    complete_at_once(placement, hold->counter ? &*hold->counter : nullptr);
+  return true;
+}
+
+void AllocationBatch::complete_at_once(const Placement& placement, const AtCounter* counter) {
+  const Inventory& inventory = stock_->inventory;
+  const OrderId& id = placement.order;
+  Order::StartPayment payment{PaymentId{id.bytes()}, placement.buyer, {}};
+  if (all_nodes_read_release_0_4()) payment.books = Books{};
+  if (counter) {
+    payment.terms.mode = counter->mode;
+    payment.books = Books{.payee = inventory.show().seller, .counter = counter->sale};
+    static_cast<void>(transaction_.stage<Order>(id, Order::SetContact{counter->contact}, now_));
+  }
+  if (transaction_.stage<Order>(id, payment, now_))
     for (const Inventory::Pick& pick : placement.picks)
       stage_ticket(ticket_at(inventory.id(), pick.place), Ticket::Sell{id, now_});
-  return true;
 }
 
 // ---- answers

@@ -71,6 +71,7 @@ class AllocationBatch {
   void plan_leave(const UserId& buyer);
   void plan(Placement placement);
   [[nodiscard]] bool stage_order(const Placement& placement);
+  void complete_at_once(const Placement& placement, const AtCounter* counter);
   [[nodiscard]] Seen<Allocator> answer_with_order(const OrderId& id) const;
   [[nodiscard]] Seen<Allocator> answer_from_stock(const Allocator::Command& command) const;
 

@@ -12,7 +12,9 @@
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/shows/voucher.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/ledger/totals/show_sales.hpp"
 
 namespace usher {
@@ -63,6 +65,26 @@ struct HeldOrder {
   TimeMs deadline = 0;
 };
 
+// What a code allows one attempt to order.
+struct Grant {
+  UsedCode code;
+  Voucher::Terms terms;
+  TimeMs place_by = 0;  // see Voucher::Reserve
+};
+
+// The order is paid as it is placed. It may have hidden categories and held seats, meets no limit
+// on its buyer, and can be placed from the show's publication until its end.
+struct AtCounter {
+  CounterSale sale;
+  PaymentMode mode = PaymentMode::live;
+  Contact contact;
+};
+
+struct WantedMove {
+  TicketId from;
+  TicketId to;
+};
+
 struct Allocator {
   using Key = AllocatorId;
 
@@ -77,6 +99,8 @@ struct Allocator {
     DurationMs hold_ms = 0;
     std::uint64_t live_orders_max = 0;  // of the buyer in this show; 0: any number
     AddedField<std::uint64_t, 13> unpaid_places_max = {};  // likewise
+    AddedField<Grant, 13> grant = {};
+    AddedField<AtCounter, 13> counter = {};
   };
   // Records in its tickets how an order ended.
   struct Settle {
@@ -119,12 +143,20 @@ struct Allocator {
     OrderId order;
     Order::RequestRefund request;
   };
+  // Exchanges tickets of a paid order for free or held seats of the plan, all or none. Each keeps
+  // its price and its holder, and gets `code`. A repeat changes nothing.
+  struct Move {
+    static constexpr std::uint16_t since = 13;
+    OrderId order;
+    std::vector<WantedMove> moves;
+    CodeId code;
+  };
   using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
-                               LeaveList, ReadPlace, ReadHolds, Clear, Refund>;
+                               LeaveList, ReadPlace, ReadHolds, Clear, Refund, Move>;
 
   struct State {
     std::optional<Order::State>
-        order;  // to Hold, Clear and Refund; Seen::version is then the order's
+        order;  // to Hold, Clear, Refund and Move; Seen::version is then the order's
     Availability availability;
     ShowSales sales;
     WaitingPlace place;

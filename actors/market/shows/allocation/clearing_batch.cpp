@@ -10,6 +10,7 @@ namespace usher {
 
 const OrderId* ClearingBatch::order_in(const Allocator::Command& command) {
   if (const auto* clear = std::get_if<Allocator::Clear>(&command)) return &clear->order;
+  if (const auto* move = std::get_if<Allocator::Move>(&command)) return &move->order;
   const auto* refund = std::get_if<Allocator::Refund>(&command);
   return refund ? &refund->order : nullptr;
 }
@@ -46,6 +47,9 @@ void ClearingBatch::include_tickets() {
       transaction_.include<Ticket>(line.ticket);
       tickets_.insert(line.ticket);
     }
+    if (const auto* move = std::get_if<Allocator::Move>(&request.ask.command))
+      for (const WantedMove& each : move->moves)
+        if (place_of(clearer_, each.to)) transaction_.include<Ticket>(each.to);
   }
   acquire_then(&ClearingBatch::include_other_orders);
 }
@@ -70,11 +74,13 @@ void ClearingBatch::clear_and_commit() {
     if (request.answer || !request.ask.done) continue;
     const OrderId& id = *order_in(request.ask.command);
     const auto* refund = std::get_if<Allocator::Refund>(&request.ask.command);
-    if (refund && now_ > request.ask.options.deadline) {
+    const auto* move = std::get_if<Allocator::Move>(&request.ask.command);
+    if ((refund || move) && now_ > request.ask.options.deadline) {
       request.answer.emplace(failed_with(Failure::timed_out));
       continue;
     }
-    request.answer.emplace(clear(id, refund ? &refund->request : nullptr).map([&] {
+    const auto done = move ? move_seats(*move) : clear(id, refund ? &refund->request : nullptr);
+    request.answer.emplace(done.map([&] {
       const auto cleared = transaction_.seen<Order>(id);
       auto answer = std::make_shared<Allocator::State>();
       answer->order = *cleared.state;

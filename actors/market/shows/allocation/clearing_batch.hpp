@@ -3,7 +3,8 @@
 //
 // For each ticket it undoes resales that are no longer paid, lets each resale's proceeds cover a
 // chargeback of the sale before it, and restricts the ticket during a refund or a dispute. It reads
-// only the present state, so it can be repeated.
+// only the present state, so it can be repeated. Moving a buyer to other seats needs the same
+// locks.
 #pragma once
 
 #include <set>
@@ -50,6 +51,10 @@ class ClearingBatch {
   bool reinstate(const TicketId& id);                          // likewise
   void pass_on_proceeds(const TicketId& id);
   void restrict(const TicketId& id);
+
+  // These two are in seat_moves.cpp.
+  [[nodiscard]] Answered<void> move_seats(const Allocator::Move& wanted);
+  void exchange(const OrderId& id, const SeatMove& move, const Inventory::Pick& pick, CodeId code);
 
   [[nodiscard]] OrderState order(const OrderId& id) const {
     return transaction_.seen<Order>(id).state;

@@ -30,6 +30,10 @@ void AllocationBatch::follow_tickets() {
       Ticket::FollowShow{show.details.title, show.trade_ends_at(), show.details.resale_cap_percent,
                          show.stage == Show::Stage::stopped, show.is_taken_down.has_value()};
   const bool has_notice = show.notice && show.notice->at > stock_->progress.followed_up_at;
+  const auto is_new = [this](const ShowMessage& message) {
+    return message.at > stock_->progress.followed_up_at;
+  };
+  const bool has_message = show.messages && is_new(show.messages->back());
   const auto change = [this](const OrderId& order, Order::Command command) {
     transaction_.include<Order>(order);
     order_changes_.emplace_back(order, std::move(command));
@@ -51,7 +55,14 @@ void AllocationBatch::follow_tickets() {
     }
     if (has_notice && ticket->valid_code())
       change(ticket->sale()->order, Order::TellOfChange{show.notice->at, *ticket->sale()->holder});
+    if (has_message && ticket->valid_code() &&
+        stock_->follow_up.told.insert(ticket->sale()->holder.value().text).second)
+      for (std::size_t i = 0; i < show.messages->size(); ++i)
+        if (is_new((*show.messages)[i]))
+          change(ticket->sale()->order,
+                 Order::SendMessage{{i + 1, ticket->sale()->holder.value()}});
   }
+  if (ends_follow_up_) stock_->follow_up.told = {};
 }
 
 void AllocationBatch::plan_progress() {

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "actors/market/shows/allocation/order_terms.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/invariant.hpp"
 
@@ -17,6 +18,12 @@ std::string tickets_text(std::uint64_t count) {
 tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
   if (left == 0) return refused_for(Rejection::sold_out, category + " is sold out");
   return refused_for(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
+}
+
+Answered<void> check_order_size(std::uint64_t count) {
+  if (count > 0 && count <= Order::tickets_max) return {};
+  return refused_for(Rejection::invalid_order,
+                     "An order must have 1 to " + tickets_text(Order::tickets_max));
 }
 
 // With the picker's index. A label may not fit into its string, and a seat may be a block alone.
@@ -225,9 +232,7 @@ Answered<void> Inventory::check_on_sale(TimeMs now) const {
 }
 
 Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) const {
-  if (more == 0 || more > Order::tickets_max)
-    return refused_for(Rejection::invalid_order,
-                       "An order must have 1 to " + tickets_text(Order::tickets_max));
+  if (auto within = check_order_size(more); !within) return within;
   const std::uint64_t limit = show_.details.limit_per_buyer;
   if (limit == 0) return {};
   const auto found = buyers_.find(buyer.text);
@@ -255,7 +260,8 @@ Answered<void> Inventory::check_resale(const Allocator::Hold& hold, const Ticket
     return refused_for(Rejection::resale_closed);
   if (show_.stage == Show::Stage::stopped)
     return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
-  if (ticket.hold) return refused_for(Rejection::ticket_reserved);
+  if (ticket.hold || hold.counter) return refused_for(Rejection::ticket_reserved);
+  if (hold.grant) return refused_for(Rejection::invalid_code, "A code does not apply to a resale");
   const auto cap = ticket.resale_limit(ticket.resale->by_payout, show_.details.resale_cap_percent);
   if (cap && ticket.listing.price > *cap) return refused_for(Rejection::ticket_withdrawn);
   return check_buyer(hold, 1);
@@ -269,28 +275,52 @@ Answered<std::size_t> Inventory::category_named(const std::string& name) const {
 }
 
 Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
-  if (auto open = check_on_sale(now); !open) return tl::unexpected(std::move(open.error()));
+  if (!may_order_outside_sale(show_, hold, now))
+    if (auto open = check_on_sale(now); !open) return tl::unexpected(std::move(open.error()));
   std::uint64_t count = 0;
   for (const WantedItem& item : hold.items)
     count += item.ticket ? 1 : std::min<std::uint64_t>(item.quantity, Order::tickets_max + 1);
-  if (auto within = check_buyer(hold, count); !within)
+  if (auto within = hold.counter ? check_order_size(count) : check_buyer(hold, count); !within)
     return tl::unexpected(std::move(within.error()));
 
   std::vector<Pick> picks;
-  auto taken = take_items(hold.items, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
+  auto taken = take_items(hold, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
+  if (taken) taken = check_access(*this, hold, picks, now);
   if (taken) return picks;
-  for (const Pick& pick : picks) vacate(pick.place);
+  for (const Pick& pick : picks) {
+    vacate(pick.place);
+    if (hold.counter) apply_mark(pick.place);
+  }
   return tl::unexpected(std::move(taken.error()));
 }
 
+bool Inventory::is_held_back(std::uint64_t place) const {
+  return places_.get(place).use == Use::withheld &&
+         mark_at(show_.seat_marks(), place).kind != SeatKind::unsold;
+}
+
+Answered<Inventory::Pick> Inventory::move_target(const TicketId& seat, std::size_t category) const {
+  const auto place = place_of(id_, seat);
+  if (!place || *place >= plan_.seats.size())
+    return refused_for(Rejection::seat_not_movable, seat.hex() + " is not a seat of this show");
+  const std::size_t quota = quota_at(*place);
+  const Pick pick{*place, quota_of(category) == quota ? category : quota};
+  if (places_.get(*place).use == Use::free || is_held_back(*place)) return pick;
+  return refused_for(Rejection::ticket_reserved, "Not free: " + seat_text(describe(pick)));
+}
+
 // Chosen seats come first and parties that may be split last, so that neither is in the way.
-Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const Taker& taker,
+Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& taker,
                                      std::vector<Pick>& picks) {
   using PartyKey = std::pair<bool, std::size_t>;         // may be split, quota
   std::map<PartyKey, std::vector<std::size_t>> parties;  // each member's category
-  for (const WantedItem& item : items) {
+  for (const WantedItem& item : hold.items) {
     if (item.ticket) {
+      const auto place = hold.counter ? place_of(id_, *item.ticket) : std::nullopt;
+      const bool releases = place && *place < plan_.seats.size() && is_held_back(*place);
+      if (releases) vacate(*place);
       const auto pick = chosen(item);
+      if (!pick && releases) apply_mark(*place);
       if (!pick) return tl::unexpected(pick.error());
       occupy(picks.emplace_back(*pick), Use::held, taker);
     } else if (item.quantity > 0) {
@@ -379,8 +409,14 @@ std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
 }
 
 bool Inventory::is_sold_out() const {
-  return std::all_of(categories_.begin(), categories_.end(),
-                     [](const Category& quota) { return quota.taken >= quota.capacity; });
+  const auto is_hidden = [](const Show::Category& each) { return each.is_hidden.has_value(); };
+  const bool counts_hidden = std::ranges::all_of(show_.categories, is_hidden);
+  for (std::size_t i = 0; i < categories_.size(); ++i) {
+    const Category& quota = categories_[quota_of(i)];
+    if (quota.taken < quota.capacity && (counts_hidden || !is_hidden(show_.categories[i])))
+      return false;
+  }
+  return true;
 }
 
 std::vector<HeldOrder> Inventory::holds(const Allocator::ReadHolds& wanted) const {

@@ -43,6 +43,9 @@ class Inventory {
   // Marks places for all items as held by the order, or changes nothing.
   [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
 
+  // The seat that a ticket of this category would have after a move. It changes nothing.
+  [[nodiscard]] Answered<Pick> move_target(const TicketId& seat, std::size_t category) const;
+
   [[nodiscard]] Answered<void> check_on_sale(TimeMs now) const;
   [[nodiscard]] Answered<void> check_limit(const UserId& buyer, std::uint64_t more) const;
   // The limits on the buyer of a new order of `count` tickets.
@@ -58,7 +61,7 @@ class Inventory {
   [[nodiscard]] bool is_sold(std::uint64_t place) const {
     return places_.get(place).use == Use::sold;
   }
-  [[nodiscard]] bool is_sold_out() const;
+  [[nodiscard]] bool is_sold_out() const;  // for the public, unless all categories are hidden
   // The category that owns the places which `category` sells.
   [[nodiscard]] std::size_t quota_of(std::size_t category) const {
     return categories_[category].quota;
@@ -130,7 +133,8 @@ class Inventory {
                        const UserId* resale_buyer);
   void apply_mark(std::uint64_t seat);
   void mark_seat(std::uint64_t seat, bool is_free);
-  Answered<void> take_items(const std::vector<WantedItem>& items, const Taker& taker,
+  [[nodiscard]] bool is_held_back(std::uint64_t place) const;
+  Answered<void> take_items(const Allocator::Hold& hold, const Taker& taker,
                             std::vector<Pick>& picks);
   [[nodiscard]] Answered<Pick> chosen(const WantedItem& item) const;
   std::vector<std::uint32_t> best(std::size_t quota, std::size_t count, bool together);

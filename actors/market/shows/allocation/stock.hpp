@@ -2,6 +2,8 @@
 #pragma once
 
 #include <memory>
+#include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -16,6 +18,7 @@ struct FollowUp {
   TimeMs at = 0;                      // Show::State::follow_up_at
   std::vector<std::uint64_t> urgent;  // places whose resale could still be paid on the old terms
   std::uint64_t next_place = 0;
+  std::set<std::string> told = {};  // holders who have the new messages, through any order
 };
 
 struct Stock {

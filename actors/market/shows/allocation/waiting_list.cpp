@@ -31,11 +31,15 @@ const WaitingList::Entry* WaitingList::find(const UserId& buyer) const {
 
 std::optional<std::size_t> WaitingList::category_for(const Waiter::Wish& wish,
                                                      const Inventory& inventory) {
-  if (wish.category)
-    return inventory.pickable_in(*wish.category) >= wish.quantity ? wish.category : std::nullopt;
   const auto& categories = inventory.show().categories;
+  const auto can_serve = [&](std::size_t i) {
+    return !categories[i].is_hidden && inventory.pickable_in(i) >= wish.quantity;
+  };
+  if (wish.category) return can_serve(*wish.category) ? wish.category : std::nullopt;
   for (std::size_t i = 0; i < categories.size(); ++i)
-    if (categories[i].shares.empty() && inventory.pickable_in(i) >= wish.quantity) return i;
+    if ((categories[i].shares.empty() || categories[inventory.quota_of(i)].is_hidden) &&
+        can_serve(i))
+      return i;
   return std::nullopt;
 }
 

@@ -1,0 +1,179 @@
+#include "actors/market/audience/audience_service.hpp"
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include "actors/market/accounts/account_hosting.hpp"
+#include "actors/market/accounts/address_streams.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/core/seller_rows.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
+
+namespace usher {
+
+struct AudienceService::Readers {
+  const Runtime& runtime;
+  RunningTotals& totals;
+};
+
+namespace audience_query {
+namespace {
+
+using Readers = AudienceService::Readers;
+
+struct FoundOrders {
+  static constexpr QueryId id = QueryNumber::found_orders;
+  using Item = OrderRow;
+  UserId seller;
+  std::string text;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const {
+    return {node.runtime.lists, "search " + seller.text, AudienceService::found_max,
+            keys_descending};
+  }
+  [[nodiscard]] Answered<std::set<OrderId>> candidates(const Readers& node,
+                                                       const ShardScan& scan) const {
+    const Journal& journal = node.runtime.journal;
+    std::set<OrderId> ids;
+    for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+      if (!scan.covers(shard)) continue;
+      auto found = node.totals.find_contacts(shard, seller, text);
+      if (!found) return found;
+      ids.merge(*found);
+    }
+    for (const std::string& prefix : {document_prefix(seller, text), reference_prefix(text)}) {
+      const RowQuery query{static_cast<std::uint8_t>(View::orders_by_reference), prefix, {}};
+      const auto take = [&](const Row&, const RowState<Order>& found) { ids.insert(found.key); };
+      if (!read_page_of<Order>(
+              journal, query, [] { return false; }, take, scan))
+        return failed_with(Failure::unavailable);
+    }
+    return ids;
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    const auto ids = candidates(node, scan);
+    if (!ids) return tl::unexpected{ids.error()};
+    Page<Item> page;
+    for (auto each = ids->rbegin();
+         each != ids->rend() && page.rows.size() < AudienceService::found_max; ++each) {
+      const ShardNumber shard = node.runtime.shards.shard_of(each->slot());
+      if (!scan.covers(shard)) continue;
+      const auto order = stored_aggregate<Order>(node.runtime.journal, shard, *each);
+      if (!order || !order->state) return failed_with(Failure::unavailable);
+      if (!order->state->show || order->state->show->seller != seller) continue;
+      page.rows.push_back({*each, order->version, *order->state});
+      scan.add_entry(raw_key(*each));
+    }
+    return page;
+  }
+};
+
+struct Addresses {
+  static constexpr QueryId id = QueryNumber::addresses;
+  using Item = UserAddress;
+  using Found = std::map<UserId, std::string>;
+  std::vector<OrderId> users;  // user ids have this form
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const {
+    return {node.runtime.lists, "addresses"};
+  }
+  // Releases up to 0.3.0 named an account by its address, which has the slot of its user id.
+  static bool add_old_accounts(const Journal& journal, ShardNumber shard,
+                               const std::set<Slot>& slots, Found& found) {
+    bool is_read = true;
+    const auto look_at = [&](const Email& name) {
+      if (!slots.contains(slot_of_text(name.text))) return true;
+      const auto account = stored_aggregate<Account>(journal, shard, name);
+      is_read = account && account->state;
+      if (is_read) found[account->state->user] = account->state->email;
+      if (is_read && account->state->closed) found.erase(account->state->user);
+      return is_read;
+    };
+    return for_each_address_stream(journal, shard, look_at) && is_read;
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    const Journal& journal = node.runtime.journal;
+    Found found;
+    std::map<ShardNumber, std::set<Slot>> missing;
+    for (const OrderId& user : users) {
+      const ShardNumber shard = node.runtime.shards.shard_of(user.slot());
+      if (!scan.covers(shard)) continue;
+      const auto account = stored_aggregate<Account>(journal, shard, UserId{user.hex()});
+      if (!account) return failed_with(Failure::unavailable);
+      if (!account->state) missing[shard].insert(user.slot());
+      if (account->state && !account->state->closed) found[{user.hex()}] = account->state->email;
+    }
+    for (const auto& [shard, slots] : missing)
+      if (!add_old_accounts(journal, shard, slots, found)) return failed_with(Failure::unavailable);
+    Page<Item> page;
+    for (const OrderId& user : users)
+      if (const auto known = found.find({user.hex()}); known != found.end()) {
+        page.rows.push_back({known->first, known->second});
+        scan.add_entry(raw_key(user));
+      }
+    return page;
+  }
+};
+
+CounterMovement movement_of(const OrderId&, const Order::State& order, std::size_t index) {
+  const Order::Payment& payment = order.payments.front();
+  const CounterSale& sale = *payment.counter();
+  CounterMovement movement{order.ended_at,    sale.member,    sale.tender,  index > 0,
+                           payment.is_test(), order.places(), order.total()};
+  if (index == 0) return movement;
+  const Refund& refund = payment.refunds.at(index - 1);
+  movement.at = refund.at;
+  movement.member = refund.member.value();
+  movement.tickets = refund.tickets.size();
+  movement.amount = refund.amount;
+  return movement;
+}
+
+struct Movements {
+  static constexpr QueryId id = QueryNumber::counter_movements;
+  using Item = CounterMovement;
+  SellerPeriod period;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const { return paged(node.runtime.lists, page); }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    return read_period<Item>(node.runtime.journal, View::counter_movements, period, page, scan,
+                             movement_of);
+  }
+};
+
+}  // namespace
+}  // namespace audience_query
+
+AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
+    : queries_(queries), readers_(new Readers{queries.runtime(), totals}) {
+  using namespace audience_query;
+  define_lists<FoundOrders, Addresses, Movements>(queries, *readers_);
+}
+
+void AudienceService::find(UserId seller, std::string text, Callback<Page<OrderRow>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(Page<OrderRow>{});
+  run_list(queries_, *readers_, audience_query::FoundOrders{std::move(seller), std::move(text)},
+           std::move(done));
+}
+
+void AudienceService::addresses_of(std::vector<UserId> users,
+                                   Callback<Page<UserAddress>> done) const {
+  std::set<OrderId> ids;
+  for (const UserId& user : users)
+    if (const auto id = OrderId::parse(user.text)) ids.insert(*id);
+  if (ids.empty() || !all_nodes_read_release_0_4()) return done(Page<UserAddress>{});
+  run_list(queries_, *readers_, audience_query::Addresses{{ids.begin(), ids.end()}},
+           std::move(done));
+}
+
+void AudienceService::movements_in(SellerPeriod period, PageRequest page,
+                                   Callback<Page<CounterMovement>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(Page<CounterMovement>{});
+  run_list(queries_, *readers_, audience_query::Movements{std::move(period), std::move(page)},
+           std::move(done));
+}
+
+}  // namespace usher

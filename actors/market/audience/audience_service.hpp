@@ -1,0 +1,57 @@
+// The lists behind a seller's search, export and cash report. Callbacks behave as in market.hpp.
+// Below cluster version 13 they are empty.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/sales/order.hpp"
+
+namespace usher {
+
+class RemoteQueries;
+class RunningTotals;
+
+struct UserAddress {
+  UserId user;
+  std::string email;
+};
+
+// A sale or a refund at the box office.
+struct CounterMovement {
+  TimeMs at = 0;
+  UserId member;
+  Tender tender = Tender::cash;
+  bool is_refund = false;
+  bool is_test = false;
+  std::uint64_t tickets = 0;
+  Money amount;
+};
+
+class AudienceService {
+ public:
+  static constexpr std::size_t found_max = 50;
+  static constexpr std::size_t users_max = 2'000;  // of one call
+
+  // Defines the queries. The arguments must outlive this object.
+  AudienceService(RemoteQueries& queries, RunningTotals& totals);
+
+  // Orders for the seller's shows, by their contact, a document's number or a gateway's id.
+  void find(UserId seller, std::string text, Callback<Page<OrderRow>> done) const;
+  // Users without an open account are left out.
+  void addresses_of(std::vector<UserId> users, Callback<Page<UserAddress>> done) const;
+  // Oldest first.
+  void movements_in(SellerPeriod period, PageRequest page,
+                    Callback<Page<CounterMovement>> done) const;
+
+  struct Readers;  // what the queries read
+
+ private:
+  RemoteQueries& queries_;
+  std::shared_ptr<const Readers> readers_;
+};
+
+}  // namespace usher

@@ -1,0 +1,203 @@
+#include "actors/market/audience/order_search.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "actors/market/accounts/registration.hpp"
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/shows/show_service.hpp"
+#include "base/text.hpp"
+
+namespace usher {
+namespace order_search {
+namespace {
+
+constexpr std::size_t rows_per_page = 2'000;
+
+using Ids = std::set<OrderId>;
+// Returns whether to go on.
+using TicketVisit = std::function<bool(const TicketRow&)>;
+
+template <class T>
+bool has_failed(const Answered<T>& answer) {
+  return !answer && std::holds_alternative<Failure>(answer.error().why);
+}
+
+Task<std::monostate> each_ticket(Invocation call, ShowId show, TicketVisit visit) {
+  PageRequest wanted{rows_per_page, {}, "audience"};
+  do {
+    const auto page = co_await task_of(call.market.shows, &ShowService::tickets_of, show, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    if (!std::ranges::all_of(page->rows, std::cref(visit))) break;
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return std::monostate{};
+}
+
+// What the account has bought from this seller, or has been given.
+Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
+  const Email name{mailbox_name(address)};
+  const auto account = co_await find_account(call, name);
+  if (has_failed(account)) co_return tl::unexpected{account.error()};
+  Ids ids;
+  if (!account) co_return ids;
+  const UserId user = account->state.user;
+  PageRequest wanted{rows_per_page, {}, seller.text};
+  do {
+    const auto page = co_await task_of(call.market.orders, &OrderService::orders_of, user, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const OrderRow& row : page->rows)
+      if (row.state.show && row.state.show->seller == seller) ids.insert(row.id);
+    wanted.after = page->next;
+  } while (wanted.after);
+  const TicketSelection gifts{TicketSelection::Kind::received_by, user};
+  const auto received =
+      co_await task_of(call.market.admission, &AdmissionService::tickets, gifts, wanted);
+  if (!received) co_return tl::unexpected{received.error()};
+  for (const TicketRow& row : received->rows)
+    if (row.state.sale() && row.state.listing.owner == seller) ids.insert(row.state.sale()->order);
+  co_return ids;
+}
+
+Task<Ids> by_ticket(Invocation call, TicketId id) {
+  const auto ticket =
+      co_await task_of(call.market.tickets, &TicketService::get, id, call.deadline());
+  if (has_failed(ticket)) co_return tl::unexpected{ticket.error()};
+  Ids ids;
+  if (!ticket) co_return ids;
+  if (ticket->state->hold) ids.insert(ticket->state->hold->order);
+  if (const Ticket::Hold* sale = ticket->state->sale()) ids.insert(sale->order);
+  for (const Ticket::Resold& each : ticket->state->resales) ids.insert(each.from);
+  co_return ids;
+}
+
+// The earliest first.
+Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
+  std::multimap<TimeMs, ShowId> by_start;
+  PageRequest wanted{rows_per_page, {}, seller.text};
+  do {
+    const auto page = co_await task_of(call.market.shows, &ShowService::shows_of, seller, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const ShowRow& row : page->rows)
+      if (row.state.is_listed() && call.market.now() < row.state.details.occasion().end())
+        by_start.emplace(row.state.details.starts_at, row.id);
+    wanted.after = page->next;
+  } while (wanted.after);
+  std::vector<ShowId> shows;
+  for (const auto& each : by_start) shows.push_back(each.second);
+  co_return shows;
+}
+
+// Such as "K7Q2-M9XD". A name such as "Anna-Lena" has this form too, and only costs the time.
+bool is_door_reference(const std::string& text) { return text.size() == 9 && text[4] == '-'; }
+
+Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
+                            std::optional<ShowId> only) {
+  Answered<std::vector<ShowId>> shows = std::vector<ShowId>(1, only.value_or(ShowId{}));
+  if (!only) shows = co_await shows_not_over(call, seller);
+  if (!shows) co_return tl::unexpected{shows.error()};
+  const auto keys = co_await task_of(call.market.admission.keys(), &KeyRing::get,
+                                     /*may_be_cached=*/true, call.deadline());
+  if (!keys) co_return tl::unexpected{keys.error()};
+  Ids ids;
+  std::size_t examined = 0;
+  const std::string wanted = folded(text);
+  const TicketVisit look = [&](const TicketRow& row) {
+    if (folded(door_reference(*keys->state, row.id, row.state)) == wanted)
+      ids.insert(row.state.sale()->order);
+    return ids.empty() && ++examined < reference_tickets_max;
+  };
+  for (const ShowId& show : *shows) {
+    if (!ids.empty() || examined >= reference_tickets_max) break;
+    const auto read = co_await each_ticket(call, show, look);
+    if (has_failed(read)) co_return tl::unexpected{read.error()};
+  }
+  co_return ids;
+}
+
+Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
+                          std::optional<ShowId> show) {
+  if (const auto code = TicketCode::parse(text)) co_return co_await by_ticket(call, code->ticket);
+  if (const auto id = TicketId::parse(text)) {
+    auto ids = co_await by_ticket(call, *id);
+    if (ids) ids->emplace(id->bytes());
+    co_return ids;
+  }
+  if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
+  if (is_door_reference(text)) co_return co_await by_door_reference(call, seller, text, show);
+  co_return Ids{};
+}
+
+}  // namespace
+}  // namespace order_search
+
+Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
+                                          std::optional<ShowId> show) {
+  auto indexed = co_await task_of(call.market.audience, &AudienceService::find, seller, text);
+  if (!indexed) co_return tl::unexpected{indexed.error()};
+  const auto ids = co_await order_search::by_form_of_text(call, seller, text, show);
+  if (!ids) co_return tl::unexpected{ids.error()};
+  std::vector<OrderRow> rows = std::move(indexed->rows);
+  std::size_t added = 0;
+  for (auto id = ids->rbegin(); id != ids->rend() && added < AudienceService::found_max; ++id) {
+    if (std::ranges::count(rows, *id, &OrderRow::id) > 0) continue;
+    const auto order =
+        co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
+    if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
+    if (!order || !order->state->show || order->state->show->seller != seller) continue;
+    rows.push_back({*id, order->version, *order->state});
+    ++added;
+  }
+  if (show) std::erase_if(rows, [&](const OrderRow& row) { return row.state.show_id() != show; });
+  std::ranges::sort(rows, std::greater{}, [](const OrderRow& row) { return row.state.placed_at; });
+  if (rows.size() > AudienceService::found_max) rows.resize(AudienceService::found_max);
+  co_return rows;
+}
+
+Task<Addresses> addresses_of(Invocation call, std::set<UserId> users) {
+  Addresses found;
+  while (!users.empty()) {
+    std::vector<UserId> some;
+    while (!users.empty() && some.size() < AudienceService::users_max)
+      some.push_back(std::move(users.extract(users.begin()).value()));
+    const auto page =
+        co_await task_of(call.market.audience, &AudienceService::addresses_of, std::move(some));
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const UserAddress& each : page->rows) found.emplace(each.user, each.email);
+  }
+  co_return found;
+}
+
+Task<HolderCounts> count_holders(Invocation call, ShowId show) {
+  std::set<UserId> holders;
+  const order_search::TicketVisit add = [&holders](const TicketRow& row) {
+    if (row.state.valid_code()) holders.insert(row.state.sale()->holder.value_or(row.state.buyer));
+    return true;
+  };
+  const auto read = co_await order_search::each_ticket(call, show, add);
+  if (!read) co_return tl::unexpected{read.error()};
+  const auto accounts = co_await addresses_of(call, holders);
+  if (!accounts) co_return tl::unexpected{accounts.error()};
+  std::size_t reached = accounts->size();
+  PageRequest wanted{order_search::rows_per_page, {}, "audience"};
+  const auto is_guest = [](const UserId& each) { return order_of_guest(each).has_value(); };
+  for (bool has_more = std::ranges::any_of(holders, is_guest); has_more;) {
+    const auto page =
+        co_await task_of(call.market.ledger, &LedgerService::paid_orders_of, show, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const OrderRow& row : page->rows)
+      if (row.state.contact && !row.state.contact->email.empty() &&
+          holders.contains(row.state.buyer))
+        ++reached;
+    wanted.after = page->next;
+    has_more = page->next.has_value();
+  }
+  co_return HolderCounts{reached, holders.size() - reached};
+}
+
+}  // namespace usher

@@ -1,0 +1,23 @@
+// How the runtime hosts vouchers.
+#pragma once
+
+#include <vector>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/shows/voucher.hpp"
+#include "actors/runtime/hosting.hpp"
+
+namespace usher {
+
+template <>
+struct Hosted<Voucher> : HostedPlainly<Voucher> {
+  static std::vector<ViewRow> rows(const VoucherId& id, const Voucher::State& state);
+  static void perform(const Outbox& outbox, const VoucherId& id, const Voucher::Effect& effect);
+  static void explain(Refusal& refusal, const Voucher::State* state,
+                      const Voucher::Command& command);
+  static bool is_repeatable(const Voucher::Command& command) {
+    return std::holds_alternative<Voucher::Settle>(command);
+  }
+};
+
+}  // namespace usher

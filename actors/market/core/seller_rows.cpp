@@ -1,0 +1,34 @@
+#include "actors/market/core/seller_rows.hpp"
+
+#include "actors/market/domain/sales/billing.hpp"
+#include "base/text.hpp"
+
+namespace usher {
+
+std::string document_prefix(const UserId& seller, const std::string& number) {
+  return reference_prefix(seller.text + ' ' + folded(number));
+}
+
+void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows) {
+  if (!order.counter() && !order.show.value().tax_rate) return;
+  const UserId& seller = order.show.value().seller;
+  // `tie` orders the rows of one millisecond.
+  const auto add = [&](View view, TimeMs at, std::size_t index, const std::string& tie = {}) {
+    ByteWriter key;
+    key.text(seller.text).sorted_i64(at).text(tie).raw(raw_key(id));
+    rows.push_back({view, key.u16(static_cast<std::uint16_t>(index)).take()});
+  };
+  if (awaits_document(order)) add(View::orders_to_bill, order.ended_at, 0);
+  if (order.documents)
+    for (const Document& each : *order.documents) {
+      add(View::documents, each.issued_at, each.index, each.number);
+      rows.push_back({View::orders_by_reference, document_prefix(seller, each.number) + id.hex()});
+    }
+  if (!order.counter()) return;
+  add(View::counter_movements, order.ended_at, 0);
+  const auto& refunds = order.payments.front().refunds;
+  for (std::size_t i = 0; i < refunds.size(); ++i)
+    if (refunds[i].member) add(View::counter_movements, refunds[i].at, i + 1);
+}
+
+}  // namespace usher

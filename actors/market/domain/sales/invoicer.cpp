@@ -1,0 +1,77 @@
+#include "actors/market/domain/sales/invoicer.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "actors/market/domain/rejection.hpp"
+
+namespace usher {
+namespace invoicer_rules {
+namespace {
+
+constexpr std::size_t number_digits_min = 6;
+
+std::string padded(std::int64_t number, std::size_t digits) {
+  const std::string text = std::to_string(number);
+  return std::string(digits - std::min(digits, text.size()), '0') + text;
+}
+
+// "20270614T193000-", in UTC.
+std::string series_name(TimeMs now) {
+  using namespace std::chrono;
+  const sys_seconds at{seconds{now / 1'000}};
+  const year_month_day date{floor<days>(at)};
+  const hh_mm_ss time{at - floor<days>(at)};
+  return padded(int{date.year()}, 4) + padded(unsigned{date.month()}, 2) +
+         padded(unsigned{date.day()}, 2) + 'T' + padded(time.hours().count(), 2) +
+         padded(time.minutes().count(), 2) + padded(time.seconds().count(), 2) + '-';
+}
+
+Invoicer::Issued numbered(const Invoicer::State& state, const Invoicer::Issue& issue, TimeMs now) {
+  const Invoicer::Details& details = state.details;
+  Invoicer::Issued issued{issue.drafts, state.live, state.test};
+  for (Document& document : issued.documents) {
+    Invoicer::Series& series = document.is_test ? issued.test : issued.live;
+    if (series.history != issue.history) series = {issue.history, series_name(now), 0};  // I3
+    document.number = (document.is_test ? "TEST-" : "") + details.prefix + series.name +
+                      padded(static_cast<std::int64_t>(++series.count), number_digits_min);
+    document.issued_at = now;
+    document.seller = details.party;
+    document.note = details.note;
+    document.time_zone = details.time_zone;
+  }
+  return issued;
+}
+
+}  // namespace
+}  // namespace invoicer_rules
+
+Invoicer::Decision Invoicer::decide(const State* state, const Command& command, TimeMs now) {
+  Accepted<Event, Effect> accepted;
+  if (const auto* set = std::get_if<SetDetails>(&command)) {
+    if (!state || state->details != set->details)
+      accepted.events.emplace_back(DetailsSet{set->details});
+  } else if (!state) {
+    return reject(Rejection::not_found);
+  } else if (const auto* issue = std::get_if<Issue>(&command)) {
+    if (!state->batch.empty()) return reject(Rejection::stale_version);  // I2
+    accepted.events.emplace_back(invoicer_rules::numbered(*state, *issue, now));
+  } else if (!state->batch.empty()) {
+    accepted.events.emplace_back(BatchFinished{});
+  }
+  return accepted;
+}
+
+Invoicer::State Invoicer::evolve(const State* state, const Event& event) {
+  if (const auto* issued = std::get_if<Issued>(&event))
+    return {state ? state->details : Details{}, issued->live, issued->test, issued->documents};
+  State next = state ? *state : State{};
+  if (const auto* set = std::get_if<DetailsSet>(&event))
+    next.details = set->details;
+  else
+    next.batch.clear();
+  return next;
+}
+
+}  // namespace usher

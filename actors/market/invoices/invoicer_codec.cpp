@@ -1,0 +1,9 @@
+// The stored form of invoicers.
+#include "actors/market/core/codec_definitions.hpp"
+#include "actors/market/domain/sales/invoicer.hpp"
+
+namespace usher {
+
+USHER_CODEC(Invoicer)
+
+}  // namespace usher

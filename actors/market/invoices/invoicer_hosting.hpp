@@ -1,0 +1,13 @@
+// How the runtime hosts invoicers.
+#pragma once
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/runtime/hosting.hpp"
+
+namespace usher {
+
+template <>
+struct Hosted<Invoicer> : HostedPlainly<Invoicer> {};
+
+}  // namespace usher

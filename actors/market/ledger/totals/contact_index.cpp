@@ -1,0 +1,79 @@
+#include "actors/market/ledger/totals/contact_index.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+
+#include "base/text.hpp"
+
+namespace usher {
+namespace contact_words {
+namespace {
+
+// The domain of an address is left out, because many people share it.
+std::vector<std::string> words_of(std::string_view text) {
+  std::vector<std::string> words(1);
+  bool is_domain = false;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    is_domain = c == '@' || (is_domain && c != ' ');
+    if (!is_domain && (byte >= 0x80 || std::isalnum(byte) != 0))
+      words.back() += c;
+    else if (!words.back().empty())
+      words.emplace_back();
+  }
+  if (words.back().empty()) words.pop_back();
+  return words;
+}
+
+bool has_all_parts(const std::string& text, const std::string& wanted) {
+  std::istringstream parts{wanted};
+  for (std::string part; parts >> part;)
+    if (text.find(trimmed(part, ",")) == std::string::npos) return false;
+  return true;
+}
+
+std::string prefix_of(const UserId& seller) {
+  return std::to_string(seller.text.size()) + ' ' + seller.text;
+}
+
+}  // namespace
+}  // namespace contact_words
+
+void ContactIndex::set(const OrderId& order, const UserId& seller, const Contact& contact) {
+  erase(order);
+  Known known{contact_words::prefix_of(seller), folded(contact.name + ' ' + contact.email)};
+  const auto words = contact_words::words_of(known.text);
+  for (const std::string& word : words) words_.emplace(known.prefix + word, order);
+  if (!words.empty()) orders_.emplace(order, std::move(known));
+}
+
+void ContactIndex::erase(const OrderId& order) {
+  const auto known = orders_.extract(order);
+  if (!known) return;
+  for (const std::string& word : contact_words::words_of(known.mapped().text))
+    words_.erase({known.mapped().prefix + word, order});
+}
+
+std::set<OrderId> ContactIndex::find(const UserId& seller, std::string_view text) const {
+  const std::string wanted = folded(text);
+  const auto words = contact_words::words_of(wanted);
+  if (words.empty()) return {};
+  const std::string start =
+      contact_words::prefix_of(seller) +
+      std::ranges::max(words, {}, [](const std::string& word) { return word.size(); });
+  std::set<OrderId> found;
+  std::size_t examined = 0;
+  for (auto each = words_.lower_bound({start, OrderId{}});
+       each != words_.end() && each->first.starts_with(start) && examined++ < examined_max; ++each)
+    if (contact_words::has_all_parts(orders_.at(each->second).text, wanted))
+      found.insert(each->second);
+  return found;
+}
+
+std::size_t ContactIndex::bytes() const {
+  constexpr std::size_t order_bytes = 256, word_bytes = 144;
+  return orders_.size() * order_bytes + words_.size() * word_bytes;
+}
+
+}  // namespace usher

@@ -1,0 +1,106 @@
+#include "actors/market/mail/printing/document_pdf.hpp"
+
+#include <cairo-pdf.h>
+
+#include <algorithm>
+
+#include "actors/market/mail/printing/pdf_page.hpp"
+
+namespace usher {
+namespace pdf {
+namespace {
+
+class DocumentPages {
+ public:
+  DocumentPages(cairo_t* page, const PrintedDocument& document)
+      : page_(page), document_(document) {}
+
+  void draw() {
+    draw_head();
+    draw_row(document_.header, strong);
+    for (const PrintedDocument::TableRow& row : document_.rows) {
+      if (make_room(row_height_max)) draw_row(document_.header, strong);
+      draw_row(row, plain);
+    }
+    make_room(row_height_max);
+    draw_row(document_.total, strong);
+    if (!document_.note.empty()) {
+      make_room(block_height_max);
+      draw_text(page_, document_.note, {margin, y_ + gap, text_width, block_height_max}, plain);
+    }
+    finish_page();
+  }
+
+ private:
+  static constexpr Style plain{regular, 10}, strong{bold, 10}, faint{regular, 10, 0.4};
+  static constexpr double block_height_max = 140, row_height_max = 80;
+  static constexpr double amount_width = 85, fact_label_width = 80;
+
+  void draw_head() {
+    constexpr double half = text_width / 2;
+    y_ += draw_text(page_, document_.title, {margin, y_, text_width, row_height_max}, {bold, 20});
+    y_ += 2 * gap;
+    const auto party = [&](const char* label, const std::string& text, double x) {
+      if (text.empty()) return 0.0;
+      const double top = draw_text(page_, label, {x, y_, half - gap, row_height_max}, faint);
+      return top + draw_text(page_, text, {x, y_ + top, half - gap, block_height_max}, plain);
+    };
+    y_ += std::max(party("From", document_.seller, margin),
+                   party("To", document_.buyer, margin + half)) +
+          2 * gap;
+    for (const auto& [label, text] : document_.facts) {
+      draw_text(page_, label, {margin, y_, fact_label_width, row_height_max}, faint);
+      const Box box{margin + fact_label_width, y_, text_width - fact_label_width, row_height_max};
+      y_ += draw_text(page_, text, box, plain) + gap / 2;
+    }
+    y_ += 2 * gap;
+  }
+
+  void draw_row(const PrintedDocument::TableRow& row, Style style) {
+    double x = margin + text_width - 3 * amount_width;
+    double height = draw_text(page_, row[0], {margin, y_, x - margin - gap, row_height_max}, style);
+    style.aligns_right = true;
+    for (std::size_t i = 1; i < row.size(); ++i, x += amount_width)
+      height =
+          std::max(height, draw_text(page_, row[i], {x, y_, amount_width, row_height_max}, style));
+    y_ += height + gap;
+    cairo_set_source_rgb(page_, 0.8, 0.8, 0.8);
+    cairo_rectangle(page_, margin, y_ - gap / 2, text_width, 0.5);
+    cairo_fill(page_);
+  }
+
+  // Returns whether it has begun a page.
+  bool make_room(double height) {
+    if (y_ + height <= page_height - margin) return false;
+    finish_page();
+    y_ = margin;
+    return true;
+  }
+
+  void finish_page() {
+    draw_text(page_, document_.title + ", page " + std::to_string(++pages_),
+              {margin, page_height - margin + 2 * gap, text_width, margin / 2}, {regular, 8, 0.4});
+    cairo_show_page(page_);
+  }
+
+  cairo_t* page_;
+  const PrintedDocument& document_;
+  double y_ = margin;
+  int pages_ = 0;
+};
+
+}  // namespace
+}  // namespace pdf
+
+std::string document_pdf(const PrintedDocument& document) {
+  return pdf::render([&](cairo_t* page) {
+    cairo_surface_t* surface = cairo_get_target(page);
+    cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, document.title.c_str());
+    cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_CREATE_DATE,
+                                   document.created_at.c_str());
+    pdf::DocumentPages{page, document}.draw();
+    return true;
+  });
+}
+
+}  // namespace usher

@@ -1,0 +1,60 @@
+#include "actors/market/shows/allocation/order_terms.hpp"
+
+#include <string>
+
+namespace usher {
+
+bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold, TimeMs now) {
+  if (hold.counter) return show.is_listed() && now < show.details.occasion().end();
+  return hold.grant && hold.grant->terms.opens_presale &&
+         show.status(now) == Show::Status::scheduled;
+}
+
+Answered<void> check_access(const Inventory& inventory, const Allocator::Hold& hold,
+                            const std::vector<Inventory::Pick>& picks, TimeMs now) {
+  const Show::State& show = inventory.show();
+  const auto covered = hold.grant ? hold.grant->terms.covered_in(show) : std::vector<bool>{};
+  std::uint64_t count = 0;
+  for (const Inventory::Pick& pick : picks) {
+    const Show::Category& category = show.categories[pick.category];
+    if (hold.grant && covered[pick.category])
+      ++count;
+    else if (category.is_hidden && !hold.counter)
+      return refused_for(Rejection::invalid_order, "Some of these tickets are not on public sale");
+    else if (!hold.counter && show.status(now) == Show::Status::scheduled)
+      return refused_for(Rejection::invalid_code,
+                         "The code does not open the presale for " + category.name);
+  }
+  if (!hold.grant) return {};
+  if (count == 0)
+    return refused_for(Rejection::invalid_code, "The code does not apply to these tickets");
+  const std::uint64_t most = hold.grant->terms.tickets_max.value_or(count);
+  if (count <= most) return {};
+  return refused_for(Rejection::invalid_code, "The code is for at most " + std::to_string(most) +
+                                                  (most == 1 ? " ticket" : " tickets"));
+}
+
+OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold,
+                         const std::vector<Inventory::Pick>& picks) {
+  const Show::State& show = inventory.show();
+  const Grant* grant = hold && hold->grant ? &*hold->grant : nullptr;
+  const AtCounter* counter = hold && hold->counter ? &*hold->counter : nullptr;
+  const auto covered = grant ? grant->terms.covered_in(show) : std::vector<bool>{};
+  const Pricing pricing = show.details.pricing();
+  OrderedShow ordered{
+      inventory.id(), show.seller, {}, counter ? 0 : show.details.limit_per_buyer, !hold};
+  for (const Inventory::Pick& pick : picks) {
+    OrderedSeat& seat = ordered.seats.emplace_back(inventory.describe(pick));
+    Discount discount;
+    if (grant && covered[pick.category]) discount = grant->terms.discount;
+    if (counter && counter->sale.tender == Tender::complimentary) discount = {.percent = 100};
+    const PricedTicket priced = price_ticket(seat.price, pricing, discount);
+    seat.price = priced.total;
+    if (priced.parts != PriceParts{}) seat.parts = priced.parts;
+  }
+  if (pricing.tax) ordered.add_tax(pricing.tax->rate);
+  if (grant) ordered.code = grant->code;
+  return ordered;
+}
+
+}  // namespace usher

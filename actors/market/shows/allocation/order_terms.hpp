@@ -1,0 +1,19 @@
+// What a code or the box office changes about a new order: who may have it, and its prices. Pure.
+#pragma once
+
+#include <vector>
+
+#include "actors/market/shows/allocation/inventory.hpp"
+
+namespace usher {
+
+[[nodiscard]] bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold,
+                                          TimeMs now);
+// A code must apply to one of the places, so that no use of it is wasted.
+[[nodiscard]] Answered<void> check_access(const Inventory& inventory, const Allocator::Hold& hold,
+                                          const std::vector<Inventory::Pick>& picks, TimeMs now);
+// `hold` is null for an offer to the waiting list.
+[[nodiscard]] OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold,
+                                       const std::vector<Inventory::Pick>& picks);
+
+}  // namespace usher

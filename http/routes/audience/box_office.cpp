@@ -1,0 +1,198 @@
+// The box office: selling, moving a buyer, an order's contact, the cash report, and unpaid refunds.
+#include "actors/market/audience/box_office.hpp"
+
+#include <utility>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/sealing.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/office_forms.hpp"
+#include "http/requests/order_request.hpp"
+#include "http/routes/codes/typed_code.hpp"
+#include "http/routes/downloads.hpp"
+#include "http/routes/invoices/period.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/occasions.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sellers.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/audience/cash_report.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace box_office_routes {
+namespace {
+
+constexpr std::string_view owed_path = "/api/box-office/owed";
+constexpr std::size_t movements_per_page = 2'000;
+constexpr SaleViewer as_seller{.is_seller = true};
+
+std::optional<Response> refuse_address(Context& context, const UserId& seller,
+                                       const Contact& contact) {
+  if (contact.email.empty()) return std::nullopt;
+  const auto wait_s = context.guest_addresses.refuse(seller.text, context.steady_now());
+  return wait_s ? std::optional{too_many_requests(*wait_s)} : std::nullopt;
+}
+
+// A fingerprint is stored for good, so the contact enters it only as a keyed hash.
+Parts sale_fingerprint(const Context& context, const OrderRequest& wanted,
+                       const AtCounter& counter) {
+  Parts parts = order_fingerprint(wanted);
+  parts.emplace_back(name_of(counter.sale.tender));
+  const Contact& contact = counter.contact;
+  for (const std::string* text : {&contact.name, &contact.email, &contact.address, &contact.tax_id})
+    parts.push_back(hmac_of(context.options.auth.key, *text));
+  return parts;
+}
+
+// POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
+//   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
+asio::awaitable<Response> post_sale(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = user_or_key(context, request);
+  const auto caller = co_await std::move(asking_who);
+  if (!caller) co_return caller.error();
+  auto wanted = read_order_request(request.body);
+  if (!wanted) co_return problem(Complaints{wanted.error()});
+  auto counter = read_counter_sale(request.body);
+  if (!counter) co_return problem(counter.error());
+  const auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  const ShowId id = wanted->show_id();
+  const Invocation call = context.call_by(*caller);
+  auto judging = result_of(show_summary_for(call, Action::sell_at_counter, id));
+  const auto show = co_await std::move(judging);
+  if (!show) co_return problem(show.error());
+  if (auto refusal = refuse_address(context, show->seller, counter->contact)) co_return *refusal;
+
+  const auto once =
+      once_of(*key, request, caller->user.value_or(show->seller).text, "POST /api/box-office/sales",
+              sale_fingerprint(context, *wanted, *counter), context.deadline());
+  Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms,
+                    scoped_to(id.slot(), *key, once)};
+  if (!checkout.wanted.code.empty()) {
+    auto finding = typed_code(context, request, caller->user, id, checkout.wanted.code);
+    auto found = co_await std::move(finding);
+    if (!found) co_return found.error();
+    checkout.code = *std::move(found);
+  }
+  counter->mode = context.market.ledger.gateway().mode();
+  auto selling = result_of(sell_at_counter(call, std::move(checkout), *std::move(counter)));
+  const auto sold = co_await std::move(selling);
+  if (!sold) co_return problem(sold.error());
+  auto rendering = render_sale(context, sold->id, std::get<Seen<Order>>(sold->order), as_seller);
+  Response response = co_await std::move(rendering);
+  response.status = 201;
+  response.header("Location", "/api/orders/" + sold->id.hex() + "/payment");
+  co_return response;
+}
+
+// POST /api/orders/:id/move {moves: [{from, to}]}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
+asio::awaitable<Response> post_move(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = user_or_key(context, request);
+  const auto caller = co_await std::move(asking_who);
+  if (!caller) co_return caller.error();
+  const auto id = OrderId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  const auto moves = read_moves(request.body);
+  if (!moves) co_return problem(moves.error());
+  auto moving = result_of(move_buyer(context.call_by(*caller), *id, *moves));
+  const auto order = co_await std::move(moving);
+  if (!order) co_return problem(order.error());
+  auto rendering = render_sale(context, *id, *order, as_seller);
+  co_return co_await std::move(rendering);
+}
+
+// PUT /api/orders/:id/contact {name?, email?, address?, taxId?}, and DELETE to erase it
+//   ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
+asio::awaitable<Response> change_contact(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  const auto contact = read_contact(request.method == "PUT" ? request.body : std::string{});
+  if (!contact) co_return problem(contact.error());
+  if (sale->order.state->counter())
+    if (auto refusal = refuse_address(context, sale->seller, *contact)) co_return *refusal;
+  auto setting = result_of(set_contact(context.call_by(sale->caller), sale->id, *contact));
+  const auto order = co_await std::move(setting);
+  if (!order) co_return problem(order.error());
+  auto rendering = render_sale(context, sale->id, *order, sale->viewer);
+  co_return co_await std::move(rendering);
+}
+
+// GET /api/box-office/report?from&to&timeZone  ->  200 | 400 | 401 | 403 | 429 | 503
+asio::awaitable<Response> get_report(Context& context, const Request& request) {
+  auto asking = period_for(context, request, Action::sell_at_counter);
+  const auto period = co_await std::move(asking);
+  if (!period) co_return period.error();
+  if (auto refusal = refuse_download(context, period->times.seller)) co_return *refusal;
+  CashReport report{period->time_zone};
+  PageRequest wanted{movements_per_page, {}, period->times.seller.text};
+  do {
+    auto reading =
+        result_of(context.market.audience, &AudienceService::movements_in, period->times, wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return problem(page.error());
+    for (const CounterMovement& movement : page->rows) report.add(movement);
+    wanted.after = page->next;
+  } while (wanted.after);
+  auto addressing = result_of(addresses_of(context.call_by({}), report.members()));
+  const auto addresses = co_await std::move(addressing);
+  if (!addresses) co_return problem(addresses.error());
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.begin_object().field("from", period->from).field("to", period->to);
+                           json.field("timeZone", period->time_zone);
+                           json.field("currency", context.options.currency().code);
+                           report.write(json, *addresses, context.options.currency());
+                           json.end_object();
+                         }));
+}
+
+// GET /api/box-office/owed?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
+asio::awaitable<Response> list_owed(Context& context, const Request& request) {
+  auto asking_who = seller_for(context, request, Action::sell_at_counter);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  const auto scope = scope_of(context.history(), request, owed_path, seller->text);
+  const auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  auto reading = result_of(context.market.ledger, &LedgerService::orders_in, MoneyList::at_counter,
+                           *seller, *wanted);
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  auto dating = occasions_for(context, page->rows);
+  const Occasions shows = co_await std::move(dating);
+  const auto write = [&](JsonWriter& json, const OrderRow& row) {
+    write_sale(json, row.id, row.state, as_seller, context.options.currency(), shows);
+  };
+  auto response =
+      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
+  add_next_link(response, request, owed_path, scope, page->next, context.options.pages);
+  co_return response;
+}
+
+}  // namespace
+}  // namespace box_office_routes
+
+void add_box_office_routes(Routes& routes) {
+  using namespace box_office_routes;
+  const Repeats as_it_is = replayed_by(replay_sale);
+  routes.on("POST", "/api/box-office/sales", post_sale, claims_key)
+      .on("GET", "/api/box-office/report", get_report)
+      .on("GET", owed_path, list_owed)
+      .on("POST", "/api/orders/:id/move", post_move, as_it_is)
+      .on("PUT", "/api/orders/:id/contact", change_contact, as_it_is)
+      .on("DELETE", "/api/orders/:id/contact", change_contact, as_it_is);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,66 @@
+#include "http/routes/invoices/period.hpp"
+
+#include <utility>
+
+#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/shows/local_time.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/sellers.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace report_period {
+namespace {
+
+Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::string zone) {
+  Complaints complaints =
+      unknown_parameters(request, {"from", "to", "timeZone", "separator", "limit", "after"});
+  const auto complain = [&](const std::string& message, const char* field) {
+    complaints.push_back({code::invalid_parameter, message, field});
+  };
+  ReportPeriod period{{std::move(seller)},
+                      std::string{request.query_param("from").value_or("")},
+                      std::string{request.query_param("to").value_or("")},
+                      std::move(zone)};
+  if (!is_time_zone(period.time_zone)) {
+    complain("Time zone must be an IANA name such as Europe/Berlin", "timeZone");
+    return tl::unexpected{std::move(complaints)};
+  }
+  const auto from = start_of_day(period.from, period.time_zone);
+  const auto until = start_of_day(period.to, period.time_zone, 1);
+  if (!from) complain("From must be a date such as 2027-06-01", "from");
+  if (!until) complain("To must be a date such as 2027-06-30", "to");
+  if (from && until &&
+      (*until <= *from || until > start_of_day(period.from, period.time_zone, period_days_max)))
+    complain("A report covers 1 to " + std::to_string(period_days_max) + " days", "to");
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  period.times.from = from.value();
+  period.times.until = until.value();
+  return period;
+}
+
+}  // namespace
+}  // namespace report_period
+
+asio::awaitable<tl::expected<ReportPeriod, Response>> period_for(Context& context,
+                                                                 const Request& request,
+                                                                 Action action) {
+  auto asking_who = seller_for(context, request, action);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return tl::unexpected{seller.error()};
+  std::string zone{request.query_param("timeZone").value_or("")};
+  if (zone.empty()) {
+    auto reading =
+        result_of(context.market.invoices, &InvoiceService::get, *seller, context.deadline());
+    const auto invoicer = co_await std::move(reading);
+    if (!invoicer && !is(invoicer.error(), Rejection::not_found))
+      co_return tl::unexpected{problem(invoicer.error())};
+    zone = invoicer ? invoicer->state->details.time_zone : "UTC";
+  }
+  auto period = report_period::read_days(request, *seller, std::move(zone));
+  if (!period) co_return tl::unexpected{problem(period.error())};
+  co_return *std::move(period);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,24 @@
+// The days that a report covers: ?from=2027-06-01&to=2027-06-30, both inclusive.
+#pragma once
+
+#include <string>
+
+#include "http/routes/context.hpp"
+
+namespace usher::http {
+
+inline constexpr int period_days_max = 366;
+
+struct ReportPeriod {
+  SellerPeriod times;
+  std::string from;
+  std::string to;
+  std::string time_zone;
+};
+
+// Days are those of ?timeZone=, or else of the seller's invoice details, or else of UTC. Otherwise
+// 400, 401, 403 or 503.
+[[nodiscard]] asio::awaitable<tl::expected<ReportPeriod, Response>> period_for(
+    Context& context, const Request& request, Action action);
+
+}  // namespace usher::http
