@@ -97,6 +97,7 @@ add_subdirectory(compat)
 add_subdirectory(admission)
 add_subdirectory(archive)
 add_subdirectory(ledger)
+add_subdirectory(office)
 add_subdirectory(routes)
 
 # `--seeds -4` was tried for ever.

@@ -4,7 +4,8 @@ import sys
 import unittest
 from pathlib import Path
 
-from person import SHOW, floor
+from person import SHOW, floor, places
+from program import eventually
 from shared_shop import SharedShop
 from team import Team
 
@@ -20,6 +21,8 @@ SALES = SEE - {"door"}
 EDIT = {"owner", "manager", "editor"}
 MANAGE = {"owner", "manager"}
 OWN = {"owner"}
+COUNTER = {"owner", "manager", "box_office"}
+PERIOD = "?from=2027-01-01&to=2027-01-31"
 SEATS = b"row,seat,category\nA,1,Stalls\nA,2,Stalls\n"
 SEATED = [{"name": "Stalls", "price": 20}]
 SEASON = {"title": "Hamlet", "venue": "Hall", "timeZone": "UTC", "dates": ["2037-06-14T19:30"],
@@ -34,6 +37,7 @@ def operations_with(scheme):
 
 class Roles(SharedShop):
     settings = {"payments.connect": "true", "orders.live_per_buyer_max": "0"}
+    sends_mail = True
 
     def setUp(self):
         super().setUp()
@@ -135,7 +139,43 @@ class Roles(SharedShop):
                 f"set{name}SeatKind": (EDIT, fixed("POST", f"{path}/seat-kinds",
                                                    seat | {"kind": "wheelchair"})),
                 f"get{name}SeatMarks": (SALES, fixed("GET", f"{path}/seat-marks"))}
-        return table
+        return table | self.office_requests(fixed)
+
+    def office_requests(self, fixed):
+        owner, details = self.owner, {"name": "Theatre", "address": "Bonn", "timeZone": "UTC"}
+        owner.does("PUT", "seller/invoice-details", **details)
+        code = f"codes/{owner.does('POST', 'codes', percentOff=10)['id']}"
+        taxed = {"payment": "cash"} | places(owner.publish(taxRate=7))
+        cash = f"orders/{owner.does('POST', 'box-office/sales', **taxed)['orderId']}"
+        eventually("the invoice", lambda: "invoices" in owner.does("GET", f"{cash}/payment"))
+        show = self.seated("shows", SHOW | {"categories": SEATED})
+        owner.does("POST", f"shows/{show}/publish")
+        old, new = (seat["id"] for seat in owner.does("GET", f"shows/{show}/seats"))
+        [seated] = self.ann.pay(self.ann.does("POST", "orders", ticketIds=[old]))
+        messages, message = f"shows/{self.show}/messages", {"subject": "Hi", "text": "Hello"}
+        return {
+            "listCodes": (EDIT, fixed("GET", "codes")),
+            "createCode": (EDIT, fixed("POST", "codes", {"percentOff": 10})),
+            "getCode": (EDIT, fixed("GET", code)),
+            "editCode": (EDIT, fixed("PUT", code, {"percentOff": 20})),
+            "sellAtBoxOffice": (COUNTER, fixed("POST", "box-office/sales", taxed)),
+            "printOrder": (COUNTER, fixed("GET", f"{cash}/tickets.pdf")),
+            "getCashReport": (COUNTER, fixed("GET", f"box-office/report{PERIOD}")),
+            "listOwedAtBoxOffice": (COUNTER, fixed("GET", "box-office/owed")),
+            "moveBuyer": (COUNTER, fixed("POST", f"orders/{seated['orderId']}/move",
+                                         {"moves": [{"from": old, "to": new}]})),
+            "setOrderContact": (COUNTER, fixed("PUT", f"{cash}/contact", {"name": "Kim"})),
+            "eraseOrderContact": (COUNTER, fixed("DELETE", f"{cash}/contact")),
+            "getInvoiceDetails": (SALES, fixed("GET", "seller/invoice-details")),
+            "setInvoiceDetails": (MANAGE, fixed("PUT", "seller/invoice-details", details)),
+            "listInvoices": (MANAGE, fixed("GET", f"seller/invoices{PERIOD}")),
+            "exportInvoices": (MANAGE, fixed("GET", f"seller/invoices.csv{PERIOD}")),
+            "getTaxReport": (MANAGE, fixed("GET", f"seller/tax-report{PERIOD}")),
+            "printInvoice": (SALES, fixed("GET", f"{cash}/invoices/1/pdf")),
+            "searchOrders": (SALES, fixed("POST", "seller/orders/search", {"text": "Kim"})),
+            "listMessages": (EDIT, fixed("GET", messages)),
+            "previewMessage": (EDIT, fixed("POST", f"{messages}/preview", message)),
+            "sendMessage": (EDIT, lambda: ("POST", f"shows/{owner.publish()}/messages", message))}
 
     def send(self, person, request):
         method, path, body = request

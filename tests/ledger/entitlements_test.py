@@ -75,6 +75,18 @@ class WithPayouts:
         self.assertEqual(self.sale(first)["items"][0]["status"], "resold")
         self.assertEqual(self.mails(self.ann, "Your ticket is back"), [])
 
+    def test_a_used_resale_is_refunded_only_after_its_check_in_is_undone(self):
+        first, second = self.resale()
+        self.assert_holder(second, self.ben)
+        refunds = f"orders/{second['orderId']}/refunds"
+        for body in ({}, {"ticketIds": [second["id"]]}, {"amount": 60}):
+            self.assertEqual(self.operator.tries("POST", refunds, **body), "409 ticket_used")
+        self.assert_results(-43, -60, 95, 8)
+        self.seller.does("DELETE", f"check-ins/{second['id']}")
+        self.operator.refund(second)
+        self.assert_results(-100, 0, 95, 5)
+        self.assert_holder(first, self.ann)
+
     def test_undoing_the_scan_returns_a_refunded_resale_to_the_reseller(self):
         first, second = self.resale(second_card="laterDispute")
         self.assert_holder(second, self.ben)

@@ -18,8 +18,10 @@ CLUSTER = ("addNode removeNode drainNode undrainNode replaceNode setReplicas bal
 UNRECORDED = {
     "It names the wanted state, and must work while a key's shard has no quorum.": CLUSTER,
     "It only starts or ends sessions.": "signIn signOut",
-    "It is a read, and a POST only to keep an address out of logs.": "lookUp lookUpTickets",
-    "It is a read, and a POST only to keep a token out of logs.": "lookUpInvitation",
+    "It is a read, and a POST only to keep an address out of logs.":
+        "lookUp lookUpTickets searchOrders",
+    "It is a read, and a POST only to keep a token out of logs.": "lookUpInvitation tryCode",
+    "It is a read, and a POST only because its text is long.": "previewMessage",
     "An invitation works once, and changes nothing for a member.": "acceptInvitation",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
     "It copies the gateway's present state.": "receiveStripeEvent syncSale startReconciliation",
@@ -33,7 +35,7 @@ UNVERSIONED = {
         "signUp createTicket createShow createOrder createPayment createRefund checkIn "
         "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
         "startOnboarding createDashboardLink startReconciliation createOrganisation inviteMember "
-        "createApiKey createProduction copyShow",
+        "createApiKey createProduction copyShow createCode sellAtBoxOffice sendMessage",
     "It is an action on an organisation or a production, which show no version.":
         "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
         "unblockOrganisation addDates publishProduction stopProduction cancelProduction "
@@ -44,9 +46,10 @@ UNVERSIONED = {
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
         "confirmAddress blockAccount unblockAccount closeAccountAsOperator",
-    "It is a read.": "lookUp lookUpTickets lookUpInvitation",
+    "It is a read.": "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage",
     "It is an action on a sale or on the ledger, which show no version.":
-        "voidTickets instructOrder instructShow runPayouts",
+        "voidTickets instructOrder instructShow runPayouts moveBuyer setOrderContact "
+        "eraseOrderContact",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
     "It is an action on a subscription or a mail, which show no version.":
         "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "
@@ -60,13 +63,15 @@ UNVERSIONED = {
 CREATING = ("signUp createTicket createShow createOrder createPayment createRefund checkIn "
             "replaceTicketCode transferTicket createStaffLink createServiceToken rotateSecret "
             "rotateTicketKey createOrganisation inviteMember createApiKey createProduction "
-            "copyShow").split()
+            "copyShow createCode sellAtBoxOffice sendMessage").split()
 
 # They change by themselves between a request and its repeat.
 VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}
 CHANGING_IN_ANSWER = {"cancelShow": "version", "extendLeases": "ackWaitMs",
                       "instructShow": "changed"}
 SECRET_FIELDS = {"code", "token", "secret", "password", "currentPassword"}
+# Their `code` is the seller's own word, which the seller can list at any time.
+SELLERS_CODES = {"createCode", "editCode"}
 
 
 def names_in(reasons):
@@ -161,7 +166,8 @@ class Conventions(RouteCase):
             key = str(uuid.uuid4())
             first = call.send(operation, Idempotency_Key=key)
             call.check(first)
-            secrets.extend((operation.id, call.shop, each) for each in secrets_of(call, first))
+            if operation.id not in SELLERS_CODES:
+                secrets.extend((operation.id, call.shop, each) for each in secrets_of(call, first))
             after = state(call)
             repeat = call.send(operation, Idempotency_Key=key)
             self.assertEqual(outcome(operation, repeat), outcome(operation, first))
@@ -187,7 +193,7 @@ class Conventions(RouteCase):
 
         # An erasure moves the records into compressed tables, so those that erase come last.
         closings = {"closeAccount", "closeAccountAsOperator", "withdrawInvitation", "setMemberRole",
-                    "removeMember"}
+                    "removeMember", "setOrderContact", "eraseOrderContact"}
         self.for_each(lambda each: each.id not in {*names_in(UNRECORDED), *closings}, check)
         self.assertTrue(self.seller.email.encode() in check_stored(), "the records are unreadable")
         self.for_each(lambda each: each.id in closings, check)

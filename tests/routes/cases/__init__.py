@@ -5,11 +5,11 @@ times against one shop, so a write must not use up anything that cases share.
 """
 import re
 
-from . import (accounts, admission, cluster, events, ledger, listings, operator, orders,
+from . import (accounts, admission, cluster, events, ledger, listings, office, operator, orders,
                organisations, productions, shows)
 
-MODULES = [accounts, admission, cluster, events, ledger, listings, operator, orders, organisations,
-           productions, shows]
+MODULES = [accounts, admission, cluster, events, ledger, listings, office, operator, orders,
+           organisations, productions, shows]
 
 
 def case_of(operation):
