@@ -30,6 +30,11 @@ export class Client {
     return (text ? JSON.parse(text) : undefined) as T;
   }
 
+  async importSeats(showId: string, csv: string): Promise<void> {
+    const response = await fetch(`${this.url}/api/shows/${showId}/seats`, { method: 'PUT', headers: { 'Content-Type': 'text/csv', Cookie: this.cookie }, body: csv });
+    if (!response.ok) throw new Error(`The seats were refused: ${response.status} ${await response.text()}`);
+  }
+
   payWith = (orderId: string, paymentMethod: string): Promise<Made> => this.send('POST', '/api/payments', { orderId, paymentMethod });
   sell = (title: string, price: number) => this.send('POST', '/api/tickets', { title, price: price.toFixed(2) });
   edit = (id: string, title: string, price: number) => this.send('PUT', `/api/tickets/${id}`, { title, price: price.toFixed(2) });

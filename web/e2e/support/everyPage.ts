@@ -5,8 +5,9 @@ import type { Visitor } from './browser';
 import type { Client, Made } from './client';
 import type { House } from './house';
 import { operator_token } from './node';
+import { officePlaces } from './officePlaces';
 
-type Who = 'stranger' | 'ada' | 'newcomer';
+type Who = 'stranger' | 'ada' | 'newcomer' | 'cashier';
 
 export interface Place {
   name: string;
@@ -54,6 +55,7 @@ export async function everyPage(house: House): Promise<Tour> {
   const stranger = await house.visitor();
   const [newcomer] = await house.signedIn('newcomer');
   const [ada, me] = await house.signedIn('ada');
+  const [cashier, venue] = await house.signedIn('cashier');
   const [seller, buyer] = [await house.person('bela'), await house.person('cleo')];
 
   const tickets: Made[] = [];
@@ -205,6 +207,7 @@ export async function everyPage(house: House): Promise<Tour> {
     { name: 'production', who: 'stranger', path: `/productions/${production.id}`, shows: 'Times in Europe/Berlin' },
     { name: 'production-new', who: 'ada', path: '/productions/new', shows: 'A series of dates', then: (page) => page.getByRole('button', { name: 'Add a single date' }).click() },
     { name: 'production-manage', who: 'ada', path: `/productions/${production.id}/manage`, shows: 'Dates on sale: 3 of 3' },
+    ...(await officePlaces(venue)),
     { name: 'organisation', who: 'newcomer', path: '/organisation', shows: 'Name your own organisation' },
     { name: 'join', who: 'stranger', path: invitation.path, shows: 'Your role: Editor' },
     { name: 'signed-out', who: 'stranger', path: '/auth/signout', shows: 'You are signed out' },
@@ -231,7 +234,7 @@ export async function everyPage(house: House): Promise<Tour> {
     operatorTab('mail', (page) => page.getByText('Outgoing mail').waitFor()),
   ];
 
-  const visitors = { stranger, ada, newcomer };
+  const visitors = { stranger, ada, newcomer, cashier };
   const visit = async (place: Place): Promise<Visitor> => {
     const visitor = visitors[place.who];
     const { page } = visitor;

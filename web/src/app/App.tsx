@@ -24,6 +24,7 @@ const account = () => import('./pages/account');
 const notice = () => import('./SessionNotice');
 const selling = () => import('./pages/organiser/selling');
 const manage = () => import('./pages/organiser/ManageShowPage');
+const office = () => import('./pages/organiser/office');
 const production = () => import('./pages/organiser/ManageProductionPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
@@ -36,7 +37,7 @@ const routes: Route[] = [
   ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 2, label: msg`Listings` }],
   ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: msg`Sales`, needs: 'sales' }],
   ['/wallet', 'buyer', later(() => import('./pages/WalletPage'), 'WalletPage')],
-  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 4, label: msg`Check-in`, needs: 'admit' }],
+  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 5, label: msg`Check-in`, needs: 'admit' }],
   ['/orders', 'buyer', later(mine, 'MyOrdersPage')],
   ['/orders/:id', 'buyer', later(order, 'OrderPage')],
   ['/auth/signin', 'buyer', later(account, 'SignInPage'), { rank: 3, label: msg`Sign in`, icon: SignInIcon, only: 'guests', to: wayIn }],
@@ -55,7 +56,11 @@ const routes: Route[] = [
   ['/productions/new', 'organiser', later(production, 'NewProductionPage')],
   ['/productions/:id', 'buyer', later(() => import('./pages/ProductionPage'), 'ProductionPage')],
   ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
-  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 5, label: msg`Organisation` }],
+  ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 4, label: msg`Box office`, needs: 'counter' }],
+  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Codes`, needs: 'edit' }],
+  ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 6, label: msg`Audience`, needs: 'sales' }],
+  ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 8, label: msg`Invoices`, needs: 'manage' }],
+  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 9, label: msg`Organisation` }],
   ['/join', 'organiser', later(() => import('./pages/organiser/JoinPage'), 'JoinPage')],
 ];
 

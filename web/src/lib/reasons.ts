@@ -84,6 +84,15 @@ const reasons: Partial<Record<ErrorCode, MessageDescriptor>> = {
   resale_price_too_high: msg`The price is above the limit for resales.`,
   too_many_reissues: msg`The ticket has reached its limit of transfers, new codes or resales.`,
   too_many_staff_links: msg`There are too many staff links. Revoke one first.`,
+  unknown_code: msg`This code is unknown.`,
+  invalid_code: msg`The code is not valid.`,
+  code_used_up: msg`The code is used up.`,
+  code_exists: msg`This code already exists.`,
+  seat_not_movable: msg`The seat cannot be changed.`,
+  invalid_contact: msg`This entry is not valid.`,
+  invalid_invoice_details: msg`The invoice details are missing or not valid.`,
+  invalid_message: msg`The message cannot be sent.`,
+  too_many_messages: msg`The limit of messages is reached.`,
   ticket_void: msg`The ticket was refunded, cancelled or never paid.`,
   ticket_used: msg`The ticket has already been used.`,
   already_admitted: msg`The ticket has already been used.`,
@@ -96,7 +105,7 @@ const reasons: Partial<Record<ErrorCode, MessageDescriptor>> = {
 };
 
 // Each of these stands for many faults, and only the server's text says which one it is.
-const broad_codes: ErrorCode[] = ['account_in_use', 'invalid_onboarding', 'invalid_order', 'invalid_organisation', 'invalid_refund', 'invalid_seats', 'invalid_show', 'organisation_limit', 'seller_not_approved', 'wrong_door'];
+const broad_codes: ErrorCode[] = ['account_in_use', 'invalid_code', 'invalid_contact', 'invalid_invoice_details', 'invalid_message', 'invalid_onboarding', 'invalid_order', 'invalid_organisation', 'invalid_refund', 'invalid_seats', 'invalid_show', 'organisation_limit', 'seat_not_movable', 'seller_not_approved', 'wrong_door'];
 
 /** The server writes English and names the details, so its text is kept for English readers, and for codes without a message. */
 export function reasonText({ message, code }: { message: string; code?: string }): string {

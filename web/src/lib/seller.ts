@@ -9,7 +9,8 @@ const holders = {
   admit: ['owner', 'manager', 'box_office', 'door'],
   sales: ['owner', 'manager', 'editor', 'box_office'],
   edit: ['owner', 'manager', 'editor'],
-  manage: ['owner', 'manager'],
+  counter: ['owner', 'manager', 'box_office'], // also refunds what the box office has sold
+  manage: ['owner', 'manager'], // also the money and the invoices
   own: ['owner'],
 } satisfies Record<string, Role[]>;
 

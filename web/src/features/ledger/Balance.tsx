@@ -6,13 +6,13 @@ import { Button } from '@/components/Button';
 import { Figures } from '@/components/Figures';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
+import { Table } from '@/components/Table';
 import { durationText, formatDateTime, money } from '@/lib/format';
 import type { SellerBalance } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { useConfig, useCurrency } from '@/lib/session';
 import { dashboardAddress, usePolled } from './api';
 import css from './ledger.module.css';
-import { Table } from './Table';
 import { Unavailable } from './Unavailable';
 
 const balanceTitles = () => ({ live: t`Your balance`, test: t`Test balance (no real money)` });

@@ -5,6 +5,7 @@ import { CommandForm } from '@/components/CommandForm';
 import { Figures } from '@/components/Figures';
 import { Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
+import { Table } from '@/components/Table';
 import { formatCount, formatDateTime, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import type { HeldProceeds, Ledger } from '@/lib/schema';
@@ -13,7 +14,7 @@ import { rowsOf, runPayouts, usePayments, usePolled } from './api';
 import css from './ledger.module.css';
 import { Debts, Disputes, HeldMoney, StrandedTickets } from './PaymentLists';
 import { SellerStatements } from './Statements';
-import { monthText, Table } from './Table';
+import { monthText } from './month';
 import { Unavailable } from './Unavailable';
 
 const mode_names = { live: 'Real money', test: 'Test money', sandbox: 'Sandbox money' };

@@ -3,13 +3,14 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Section } from '@/components/Page';
+import { Table } from '@/components/Table';
 import { formatCount, money } from '@/lib/format';
 import { idIn } from '@/lib/idIn';
 import type { Statement, Statements } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { usePolled } from './api';
 import css from './ledger.module.css';
-import { monthText, Table } from './Table';
+import { monthText } from './month';
 import { Unavailable } from './Unavailable';
 
 const columnNames = () => ({
@@ -39,6 +40,7 @@ const columns = (): Column[] => [
     (field): Column => ({ name: columnNames()[field], of: (month) => month[field], isAlwaysShown: always_shown.includes(field) }),
   ),
   ...(['held', 'due', 'debt'] as const).map((field): Column => ({ name: closingNames()[field], of: ({ closing }) => closing[field] })),
+  { name: t`Taken at the box office`, of: ({ boxOffice = 0 }) => boxOffice },
 ];
 
 export function OwnStatements(): ReactNode {
@@ -69,6 +71,7 @@ function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode 
   return (
     <>
       <p className={css.small}>{modes.length > 0 ? t`An amount counts in the month (UTC) in which it was posted, so a later refund does not change an earlier statement.` : t`There are no statements yet.`}</p>
+      {modes.some((mode) => data[mode].some(({ boxOffice }) => boxOffice)) && <p className={css.small}>{t`The box office’s money went to the seller directly, so it is not part of the net amount.`}</p>}
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>
           {modes.includes('test') && <h3>{modeNames()[mode]}</h3>}

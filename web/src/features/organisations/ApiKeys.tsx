@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
+import { CopyField } from '@/components/CopyField';
 import { Disclosure } from '@/components/Disclosure';
 import { Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
@@ -10,7 +11,6 @@ import { formatDateTime } from '@/lib/format';
 import type { Role } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { type ApiKey, type Team, useChange } from './api';
-import { CopyField } from './CopyField';
 import css from './organisations.module.css';
 import { roleNames, RoleSelect } from './roles';
 

@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
+import { CopyField } from '@/components/CopyField';
 import { ErrorNotice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
@@ -11,7 +12,6 @@ import { formatDateTime } from '@/lib/format';
 import type { Role } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { type Team, useChange } from './api';
-import { CopyField } from './CopyField';
 import css from './organisations.module.css';
 import { roleNames, RoleSelect } from './roles';
 

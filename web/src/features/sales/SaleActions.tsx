@@ -10,6 +10,7 @@ import { money, serial } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { type RefundRequest, refundSale, voidTickets } from './api';
 import { endsAllTickets, isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
@@ -26,6 +27,7 @@ type Action = 'tickets' | 'amount' | 'void';
 export function SaleActions(props: Props): ReactNode {
   const { sale } = props;
   const { decimals } = useCurrency();
+  const mayVoid = useSeller().may('manage') || props.operatorToken !== undefined;
   const [open, setOpen] = useState<Action>();
   const tickets = unrefundedTickets(sale);
   const hasRefund = refundOf(sale, tickets, decimals) > 0 || tickets.some((item) => isValid(item) && item.price === 0);
@@ -37,7 +39,7 @@ export function SaleActions(props: Props): ReactNode {
   const [forTickets, forAmount, forVoid] = [
     !isDisputed(sale) && hasRefund && toggle('tickets', open === 'tickets' ? t`Do not refund` : tickets.length > 0 ? t`Refund…` : t`Refund again…`),
     !isDisputed(sale) && (sale.refundable ?? 0) > 0 && toggle('amount', t`Refund an amount…`),
-    tickets.some(isValid) && toggle('void', t`Void without a refund…`),
+    mayVoid && tickets.some(isValid) && toggle('void', t`Void without a refund…`),
   ];
   if (!forTickets && !forAmount && !forVoid) return null;
   return (
@@ -47,6 +49,7 @@ export function SaleActions(props: Props): ReactNode {
         {forAmount}
         {forVoid}
       </div>
+      {sale.boxOffice && sale.total > 0 && (open === 'tickets' || open === 'amount') && <Notice tone="wait">{t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}</Notice>}
       {open === 'tickets' && <TicketRefund {...props} />}
       {open === 'amount' && <AmountRefund {...props} />}
       {open === 'void' && <Voiding {...props} />}
@@ -60,7 +63,7 @@ function useRefund({ sale, operatorToken }: Props): (request: RefundRequest) => 
   return async (request) => {
     try {
       const refund = await refundSale(sale, request, operatorToken);
-      announce(isNotCovered(refund) ? t`The refund was not made: your money does not cover it` : t`The refund has been requested.`);
+      announce(isNotCovered(refund) ? t`The refund was not made: your money does not cover it` : sale.boxOffice ? t`The refund is recorded.` : t`The refund has been requested.`);
     } finally {
       await client.invalidateQueries({ queryKey: keys.orders });
     }
@@ -114,7 +117,7 @@ function TicketRefund(props: Props): ReactNode {
       {takesTicket && !endsOthers && (
         <p className={css.meta}>
           {sale.operatorRefunds
-            ? t`This undoes the resale, and the reseller is not paid for it. An unused ticket returns to the reseller. If the ticket was used, the reseller is left with neither ticket nor money. A refund cannot be undone.`
+            ? t`This undoes the resale, and the reseller is not paid for it. The ticket returns to the reseller. If it was used, undo the check-in first. A refund cannot be undone.`
             : t`The buyer’s ticket stops being valid. A refund cannot be undone.`}
         </p>
       )}

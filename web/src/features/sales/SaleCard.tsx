@@ -9,8 +9,10 @@ import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
+import { PayBack } from './PayBack';
 import { isNotCovered, isValid } from './refundable';
 import { SaleActions } from './SaleActions';
+import { SaleFacts } from './SaleFacts';
 import css from './sales.module.css';
 
 // A cancelled show's tickets are `relisted` too, although nobody can buy them.
@@ -19,13 +21,16 @@ const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket returne
 interface Props {
   sale: Sale;
   operatorToken?: string;
+  children?: ReactNode; // further actions
 }
 
-export function SaleCard({ sale, operatorToken }: Props): ReactNode {
+export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
   const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
   const { may } = useSeller();
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
+  const isOwedAtCounter = sale.boxOffice !== undefined && owed > 0;
+  const mayRefund = operatorToken !== undefined || (sale.boxOffice ? may('counter') : !sale.operatorRefunds && may('manage'));
   // A new refund or a lost ticket closes the forms.
   const stage = `${sale.refunds.length} ${sale.items.filter(isValid).length}`;
   return (
@@ -41,8 +46,11 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${t`Order ${{ id: sale.orderId }}`}`}</p>
       </header>
       {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{t`This order has not been paid.`}</p>}
+      <SaleFacts sale={sale} hasLinks={operatorToken === undefined} />
       <Proceeds sale={sale} />
-      <SaleStatus sale={sale} />
+      {/* The shop sends no money for the box office, so PayBack explains that debt. */}
+      <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
+      {isOwedAtCounter && <PayBack sale={sale} mayRecord={operatorToken === undefined && mayRefund} />}
       {isNotCovered(sale.refunds.at(-1)) && (
         <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
           {operatorToken
@@ -50,7 +58,8 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
             : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
         </Notice>
       )}
-      {isPaid && (operatorToken !== undefined || (!sale.operatorRefunds && may('manage'))) && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      {isPaid && mayRefund && !isOwedAtCounter && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      {children}
     </article>
   );
 }

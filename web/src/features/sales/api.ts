@@ -12,7 +12,7 @@ const own = { fresh: true, own: true };
 const account_poll_ms = 10_000;
 
 // The event feed tells only the buyer of refunds and disputes, so these views poll. A refund that awaits cover may wait for days.
-const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds }) => refunds.some(({ status, awaitsCover }) => status === 'requested' && !awaitsCover)) ? 1_000 : 15_000);
+const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds, invoicePending }) => invoicePending || refunds.some(({ status, awaitsCover }) => status === 'requested' && !awaitsCover)) ? 1_000 : 15_000);
 
 export const rowsOf = (list: { pages: Answer<Sale[]>[] } | undefined): Sale[] => list?.pages.flatMap((page) => page.data) ?? [];
 
@@ -35,6 +35,17 @@ export function useTotals(shown: Sale[]): UseQueryResult<SellerTotals> {
     queryKey: [...sales_key, 'totals', organisation, shown.map(({ orderId, net, refunded }) => [orderId, net, refunded])],
     queryFn: async ({ signal }) => (await send<SellerTotals>('GET', '/api/seller/totals', { ...own, organisation, signal })).data,
     placeholderData: (previous) => previous,
+  });
+}
+
+/** One of the seller's sales. `known` is shown until it has been read. */
+export function useSellerSale(orderId: string, known?: Sale): UseQueryResult<Sale> {
+  return useQuery({
+    queryKey: [...sales_key, 'one', orderId],
+    queryFn: async ({ signal }) => (await send<Sale>('GET', `/api/orders/${orderId}/payment`, { ...own, signal })).data,
+    initialData: known,
+    gcTime: 0,
+    refetchInterval: ({ state }) => state.data !== undefined && poll_ms([state.data]),
   });
 }
 

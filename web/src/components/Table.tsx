@@ -1,12 +1,8 @@
 // A table of figures. The first cell of each row names it.
 import type { ReactNode } from 'react';
-import { locale } from '@/lib/format';
-import css from './ledger.module.css';
+import css from './Table.module.css';
 
-/** "2047-06" becomes "June 2047". */
-export const monthText = (month: string): string => new Date(`${month}-01T00:00:00Z`).toLocaleDateString(locale(), { month: 'long', year: 'numeric', timeZone: 'UTC' });
-
-export function Table({ label, head, rows }: { label: string; head: string[]; rows: string[][] }): ReactNode {
+export function Table({ label, head, rows }: { label: string; head: string[]; rows: ReactNode[][] }): ReactNode {
   return (
     // A wide table scrolls, so the keyboard must reach it.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex

@@ -1,0 +1,46 @@
+// The box office, codes, audience and invoices of a small venue, as places of the tour.
+import type { Client } from './client';
+import type { Place } from './everyPage';
+import { chooseSeats, fill, press, sees } from './season';
+
+const seats = ['A', 'B', 'C'].flatMap((row) => Array.from({ length: 10 }, (_, seat) => `${row},${seat + 1},Stalls`));
+const categories = [{ name: 'Stalls', price: 30 }, { name: 'Standing', price: 12, capacity: 40 }, { name: 'Press', price: 0, capacity: 5, hidden: true }];
+
+async function publish(venue: Client, title: string, startsAt: string): Promise<string> {
+  const { id } = await venue.send('POST', '/api/shows', { title, venue: 'Studio', timeZone: 'Europe/Berlin', startsAt, categories, taxRate: 7, bookingFee: 1.5 });
+  await venue.importSeats(id, ['row,seat,category', ...seats].join('\n'));
+  await venue.send('POST', `/api/shows/${id}/publish`);
+  return id;
+}
+
+export async function officePlaces(venue: Client): Promise<Place[]> {
+  await venue.send('PUT', '/api/seller/invoice-details', { name: 'Studio Theatre Ltd', address: '1 Market Square\nBonn', taxId: 'DE123456789', prefix: 'ST-', timeZone: 'Europe/Berlin' });
+  const [show, cancelled] = [await publish(venue, 'Twelfth Night', '2047-10-03T19:30'), await publish(venue, 'The Seagull', '2047-10-04T19:30')];
+  await venue.send('POST', '/api/codes', { code: 'FRIENDS', showId: show, percentOff: 20, maxUses: 50 });
+  const sale = { items: [{ category: 'Stalls', quantity: 2 }], payment: 'cash' };
+  await venue.send('POST', '/api/box-office/sales', { ...sale, showId: show, code: 'FRIENDS', name: 'Viola Messaline', email: 'viola@example.com' });
+  await venue.send('POST', '/api/box-office/sales', { ...sale, showId: cancelled });
+  await venue.send('POST', `/api/shows/${cancelled}/cancel`);
+  return [
+    {
+      name: 'box-office', who: 'cashier', path: `/box-office?show=${show}`, shows: 'is still owed to the buyer',
+      then: async (page) => {
+        await chooseSeats(page, 1);
+        await page.getByText('Buyer’s name and address').click();
+        await sees(page, 'Sell 1 ticket for');
+      },
+    },
+    { name: 'codes', who: 'cashier', path: '/codes', shows: 'Link for buyers', then: (page) => press(page, 'New code…') },
+    {
+      name: 'audience', who: 'cashier', path: `/audience?show=${show}`, shows: 'Messages left now',
+      then: async (page) => {
+        await fill(page, { 'Name, e-mail address or reference': 'Viola' });
+        await press(page, 'Search');
+        await page.getByRole('button', { name: /^Details of order/ }).click();
+        await press(page, 'Move to other seats…');
+        await sees(page, 'Tickets to move');
+      },
+    },
+    { name: 'invoices', who: 'cashier', path: '/invoices', shows: /^(TEST-)?ST-/ },
+  ];
+}

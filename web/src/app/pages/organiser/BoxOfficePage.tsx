@@ -1,0 +1,53 @@
+import { t } from '@lingui/core/macro';
+import { type ReactNode, useState } from 'react';
+import { Notice } from '@/components/Notice';
+import { Page, PageHead, Section } from '@/components/Page';
+import { hasEnded } from '@/components/ShowSelect';
+import { CashReport } from '@/features/boxOffice/CashReport';
+import { Sold } from '@/features/boxOffice/Sold';
+import { useSellerSale } from '@/features/sales/api';
+import { OwedSales } from '@/features/sales/OwedSales';
+import { SaleCard } from '@/features/sales/SaleCard';
+import type { Show } from '@/features/shows/api';
+import type { Sale } from '@/lib/schema';
+import { ChosenShow } from './ChosenShow';
+import { Permitted } from './Permitted';
+import { Counter } from './seats/Counter';
+
+// Only the show itself says how many places its hidden categories have left.
+const show_poll_ms = 10_000;
+
+const isOpen = (show: Show): boolean => show.status !== 'draft' && show.status !== 'cancelled' && !hasEnded(show);
+
+export function BoxOfficePage(): ReactNode {
+  return (
+    <Permitted to="counter">
+      <Page title={t`Box office`}>
+        <PageHead title={t`Box office`} lead={t`Sell for cash or at your own card terminal, and issue complimentary tickets. This is not a certified till.`} />
+        <Section title={t`Sell tickets`}>
+          <ChosenShow offers={isOpen} poll_ms={show_poll_ms}>
+            {(show) => <Customer show={show} />}
+          </ChosenShow>
+        </Section>
+        <CashReport />
+        <OwedSales />
+      </Page>
+    </Permitted>
+  );
+}
+
+function Customer({ show }: { show: Show }): ReactNode {
+  const [sold, setSold] = useState<Sale>();
+  if (sold) return <LastSale sold={sold} onNext={() => setSold(undefined)} />;
+  return isOpen(show) ? <Counter show={show} onSold={setSold} /> : <Notice tone="wait">{t`The box office sells a show from its publication until it ends or is cancelled.`}</Notice>;
+}
+
+function LastSale({ sold, onNext }: { sold: Sale; onNext: () => void }): ReactNode {
+  const { data: sale = sold } = useSellerSale(sold.orderId, sold);
+  return (
+    <>
+      <Sold sale={sale} onNext={onNext} />
+      <SaleCard sale={sale} />
+    </>
+  );
+}

@@ -1,0 +1,118 @@
+// One customer's tickets at the box office: quantities and chosen seats, joined to the checkout.
+import { plural, t } from '@lingui/core/macro';
+import { type ReactNode, useMemo, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Check } from '@/components/Check';
+import { outcomeProps } from '@/components/Notice';
+import css from '@/components/office.module.css';
+import { Select } from '@/components/Select';
+import { type Basket, Checkout } from '@/features/boxOffice/Checkout';
+import { useCode } from '@/features/boxOffice/useCode';
+import { hasPlaces, isSameName, type Show, type ShowCategory } from '@/features/shows/api';
+import { type Hall, type Seat, ticketIdOf } from '@/features/shows/map/hall';
+import { nameWithKind } from '@/features/shows/map/kinds';
+import { Stepper } from '@/features/shows/Stepper';
+import { announce } from '@/lib/announce';
+import { money } from '@/lib/format';
+import type { Sale } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import { SeatPicker } from './SeatPicker';
+import { useSeats } from './useSeats';
+
+const order_tickets_max = 100;
+
+// Categories go by name here, because their order differs between the answers with and without a code.
+interface Cart {
+  quantities: Map<string, number>;
+  places: { seat: Seat; category: string }[];
+  together: boolean;
+}
+
+function basketOf({ categories }: Show, cart: Cart, hall: Hall | undefined, priceOf: (category: ShowCategory) => number): Basket {
+  const basket: Basket = { items: [], count: 0, total: 0 };
+  for (const each of categories) {
+    const category = each.name;
+    const quantity = cart.quantities.get(category) ?? 0;
+    const ticketIds = hall ? cart.places.filter((place) => place.category === category).map(({ seat }) => ticketIdOf(hall, seat)) : [];
+    if (ticketIds.length > 0) basket.items.push({ category, ticketIds });
+    if (quantity > 0) basket.items.push({ category, quantity, together: cart.together });
+    basket.count += quantity + ticketIds.length;
+    basket.total += (quantity + ticketIds.length) * priceOf(each);
+  }
+  return basket;
+}
+
+export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => void }): ReactNode {
+  const currency = useCurrency();
+  const seats = useSeats(show);
+  const code = useCode(show.id);
+  const [cart, setCart] = useState<Cart>({ quantities: new Map(), places: [], together: true });
+  const chosen = useMemo(() => cart.places.map(({ seat }) => seat), [cart.places]);
+  const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? ''));
+  const priceOf = ({ name, totalPrice, price }: ShowCategory): number => code.applied?.categories.find((each) => each.name === name)?.codePrice ?? totalPrice ?? price;
+  const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceOf(category), currency)}` : '');
+  const basket = basketOf(show, cart, seats.hall, priceOf);
+  const room = order_tickets_max - basket.count;
+  const add = (seat: Seat): void => {
+    if (room <= 0) announce(t`You can choose at most ${plural({ count: order_tickets_max }, { one: '# ticket', other: '# tickets' })}.`);
+    else setCart({ ...cart, places: [...cart.places, { seat, category: named(seats.hall?.categories[seat.category])?.name ?? '' }] });
+  };
+  const remove = ({ index }: Seat): void => setCart({ ...cart, places: cart.places.filter(({ seat }) => seat.index !== index) });
+
+  const quantityLine = (category: ShowCategory, position: number): ReactNode => {
+    // The live counts leave out hidden categories, which are listed last.
+    const left = seats.live?.categories[position] ?? category.available ?? 0;
+    const accessible = seats.live?.accessible?.[position] ?? category.accessible ?? 0;
+    const quantity = cart.quantities.get(category.name) ?? 0;
+    const notes = [category.hidden && t`Hidden from buyers`, left === 0 ? t`Sold out` : plural({ count: left }, { one: '# left', other: '# left' })];
+    return (
+      <li key={category.name} className={css.line}>
+        <div>
+          <strong dir="auto">{priced(category)}</strong>
+          <p className={css.small}>{notes.filter(Boolean).join(' · ')}</p>
+        </div>
+        <Stepper category={category.name} value={quantity} most={Math.max(quantity, Math.min(left - accessible, quantity + room))} onChange={(value) => setCart({ ...cart, quantities: new Map(cart.quantities).set(category.name, value) })} />
+      </li>
+    );
+  };
+  const seatLine = (place: Cart['places'][number]): ReactNode => {
+    const [seat, state] = [nameWithKind(place.seat), seats.stateOf(place.seat)];
+    const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
+    const prices = show.categories.filter((each) => quotaOf(each) === quotaOf(named(place.category))).map((each): [string, string] => [each.name, priced(each)]);
+    const reprice = (category: string): void => setCart({ ...cart, places: cart.places.map((each) => (each === place ? { ...each, category } : each)) });
+    return (
+      <li key={place.seat.index} className={css.line}>
+        <div>
+          <strong dir="auto">{seat}</strong>
+          {prices.length > 1 ? <Select hideLabel label={t`Price of ${seat}`} value={place.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
+          {state === 'held' && <p className={css.small}>{t`Held seat`}</p>}
+          {state === 'taken' && <p className={css.lost}>{t`No longer available`}</p>}
+        </div>
+        <Button look="quiet" aria-label={t`Remove ${seat}`} onClick={() => remove(place.seat)}>
+          {t`Remove`}
+        </Button>
+      </li>
+    );
+  };
+  const seated = show.categories.reduce((sum, each) => sum + (each.seats ? (cart.quantities.get(each.name) ?? 0) : 0), 0);
+
+  return (
+    <div className={css.counter} data-seated={show.seats > 0}>
+      <div className={css.card}>
+        <h3 {...outcomeProps}>{t`Tickets`}</h3>
+        <ul className={css.stack}>{show.categories.map((category, position) => hasPlaces(category) && quantityLine(category, position))}</ul>
+        {seated > 1 && <Check checked={cart.together} onChange={({ target }) => setCart({ ...cart, together: target.checked })}>{t`Seats next to each other`}</Check>}
+      </div>
+      {show.seats > 0 && <SeatPicker seats={seats} chosen={chosen} legendOf={(name) => priced(named(name))} onAdd={add} onRemove={remove} />}
+      {/* The chosen seats come after the map, which would otherwise move under a finger. */}
+      <div className={css.stack}>
+        {cart.places.length > 0 && (
+          <ul className={css.card} aria-label={t`Chosen seats`}>
+            {cart.places.map(seatLine)}
+          </ul>
+        )}
+        <Checkout showId={show.id} basket={basket} code={code} onSold={onSold} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,77 @@
+// Finding an order, helping its buyer, and writing to a show's holders.
+import { screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import type { Role, Sale } from '@/lib/schema';
+import { addCounterSale, bodiesOf, refuseNext, seatId, venueFor } from '@/testing/office';
+import { answer } from '@/testing/shows';
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name });
+const actions = () => screen.getAllByRole('button', { name: /…$/ }).map(({ textContent }) => textContent);
+
+async function openOrder(role: Role, over: Partial<Sale> = {}) {
+  const venue = venueFor(role);
+  const sale = addCounterSale(venue, { contact: { name: '<b>Kim</b>', email: 'kim@example.com' }, ...over });
+  const { orderId, orderStatus, createdAt } = sale;
+  answer(venue.server, 'POST /api/seller/orders/search', [{ orderId, orderStatus, createdAt, title: 'Gala', buyer: { id: '', name: 'Kim', email: '' }, resale: false }]);
+  const { user } = venue.open('/audience');
+  await user.type(await screen.findByLabelText('Name, e-mail address or reference'), 'kim{Enter}');
+  await user.click(await button(/^Details of order/));
+  await screen.findByRole('article');
+  return { ...venue, user, path: `/api/orders/${orderId}` };
+}
+
+test('the box office refunds its own sale at the counter, and corrects its contact', async () => {
+  const { server, user, path } = await openOrder('box_office', { taxRate: 7, tax: 1.44 });
+  await button('Move to other seats…');
+  expect(actions()).toEqual(['Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Move to other seats…']);
+  expect(screen.getByRole('article')).toHaveTextContent('Box officeCashIncluded tax (7%)$1.44Name<b>Kim</b>');
+  await user.click(await button('Refund…'));
+  await screen.findByText(/^Pay the money back at the counter/);
+
+  answer(server, `PUT ${path}/contact`, {});
+  await user.click(await button('Correct the contact…'));
+  await user.type(screen.getByLabelText('Postal address'), '1 High St{Enter}Leeds');
+  await user.click(await button('Save the contact'));
+  await expect.poll(() => bodiesOf(server, `PUT ${path}`)).toEqual([{ name: '<b>Kim</b>', email: 'kim@example.com', address: '1 High St\nLeeds', taxId: '' }]);
+});
+
+test('the box office can move an online buyer, but cannot refund or print the order', async () => {
+  const { server, user, path } = await openOrder('box_office', { boxOffice: undefined });
+  await user.click(await button('Move to other seats…'));
+  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Move to other seats…'], null]);
+  expect(await button('Move the buyer')).toBeDisabled();
+  await user.click(screen.getByText('Choose from a list of seats'));
+  await user.click(await screen.findByRole('checkbox', { name: /seat 4: Stalls/ }));
+  await user.click(screen.getByRole('checkbox', { name: /seat 3: Stalls/ })); // one more than the order has
+  answer(server, `POST ${path}/move`, {});
+  await user.click(await button('Move the buyer'));
+  await screen.findByText(/^The buyer has been moved/);
+  expect(bodiesOf(server, `POST ${path}/move`)).toEqual([{ moves: [{ from: seatId(0), to: seatId(3) }] }]);
+});
+
+test('a message is sent only as it was previewed, and after a question', async () => {
+  const { server, show, open } = venueFor('editor');
+  const path = `/api/shows/${show.id}/messages`;
+  const posts = () => server.seen.filter((request) => request.method === 'POST' && request.path === path).map(({ body }) => body);
+  answer(server, `GET ${path}`, { left: 2, maxPerDay: 2, maxPerShow: 10, messages: [] });
+  answer(server, `POST ${path}/preview`, { subject: 'Gala: Cast', text: 'Hello', recipients: 12, unreachable: 1 });
+  answer(server, `POST ${path}`, {}, 201);
+  const { user } = open(`/audience?show=${show.id}`);
+  await user.type(await screen.findByLabelText('Subject'), 'Cast');
+  refuseNext(server, `POST ${path}/preview`, { code: 'invalid_message', field: 'text', message: 'The text is required' });
+  await user.click(await button('Preview the message'));
+  await expect.poll(() => screen.getByLabelText('Message')).toHaveAccessibleDescription(/The text is required/);
+  await user.type(screen.getByLabelText('Message'), 'New');
+  await user.click(await button('Preview the message'));
+  await screen.findByText('1 holder has no e-mail address.');
+  await user.type(screen.getByLabelText('Message'), ' lead');
+  expect(screen.queryByRole('button', { name: 'Send the message' })).toBeNull();
+
+  await user.click(await button('Preview the message'));
+  await user.click(await button('Send the message'));
+  await screen.findByText('Send this message to 12 holders?');
+  expect(posts()).toEqual([]);
+  await user.click(await button('Yes, send it'));
+  await screen.findByText('The message is on its way.');
+  expect(posts()).toEqual([{ subject: 'Cast', text: 'New lead' }]);
+});

@@ -1,0 +1,11 @@
+// A link to a PDF. It opens in a new tab, so that the page stays as it is.
+import type { ReactNode } from 'react';
+import css from './controls.module.css';
+
+export function FileLink({ href, asButton = false, children }: { href: string; asButton?: boolean; children: ReactNode }): ReactNode {
+  return (
+    <a href={href} target="_blank" rel="noreferrer" className={asButton ? `${css.button} ${css.plain}` : undefined}>
+      {children}
+    </a>
+  );
+}

@@ -1,0 +1,120 @@
+// Takes the code, the kind of payment and the buyer's contact, and sells the chosen tickets.
+import { plural, t } from '@lingui/core/macro';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useId, useRef, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Check } from '@/components/Check';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import css from '@/components/office.module.css';
+import { money } from '@/lib/format';
+import { once } from '@/lib/intent';
+import { keys } from '@/lib/keys';
+import { type CounterPayment, paymentNames, type Schemas } from '@/lib/office';
+import { refusal } from '@/lib/refusals';
+import type { Sale } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import { contact_fields, ContactFields, no_contact } from './ContactFields';
+import { atCodeField, type TypedCode } from './useCode';
+
+export interface Basket {
+  items: NonNullable<Schemas['BoxOfficeSale']['items']>;
+  count: number;
+  total: number;
+}
+
+interface Props {
+  showId: string;
+  basket: Basket;
+  code: TypedCode;
+  onSold: (sale: Sale) => void;
+}
+
+export function Checkout({ showId, basket: { items, count, total }, code, onSold }: Props): ReactNode {
+  const client = useQueryClient();
+  const group = useId();
+  const details = useRef<HTMLDetailsElement>(null);
+  const [payment, setPayment] = useState<CounterPayment>('cash');
+  const [contact, setContact] = useState(no_contact);
+  // A complimentary ticket needs no discount, and must not take one of a code's uses.
+  const isGift = payment === 'complimentary';
+  const typed = isGift ? '' : code.text.trim();
+  const sell = useMutation<Sale, unknown>({
+    mutationFn: async () => {
+      if (typed && !code.applied) throw refusal('code', t`Apply the code, or clear this field.`);
+      try {
+        return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, payment, ...(typed ? { code: typed } : {}), ...contact });
+      } catch (error) {
+        if (details.current && contact_fields.some((name) => fieldErrors(error, name).length > 0)) details.current.open = true;
+        throw atCodeField(error);
+      }
+    },
+    onSettled: () => {
+      void client.invalidateQueries({ queryKey: [...keys.shows, showId] });
+      void client.invalidateQueries({ queryKey: keys.orders });
+    },
+  });
+  const price = money(isGift ? 0 : total, useCurrency());
+  const label = isGift ? t`Issue ${plural(count, { one: '# complimentary ticket', other: '# complimentary tickets' })}` : t`Sell ${plural(count, { one: '# ticket', other: '# tickets' })} for ${price}`;
+  const forgetRefusal = (): void => void (sell.isError && sell.reset());
+  return (
+    <div className={css.card}>
+      <fieldset className={css.group}>
+        <legend>{t`Payment`}</legend>
+        <div className={css.row}>
+          {Object.entries(paymentNames()).map(([value, name]) => (
+            <Check key={value} type="radio" name={group} checked={payment === value} onChange={() => setPayment(value as CounterPayment)}>
+              {name}
+            </Check>
+          ))}
+        </div>
+      </fieldset>
+      {!isGift && <CodeForm code={code} saleError={sell.error} onChange={forgetRefusal} />}
+      {/* It has no submit button, so that Enter in a field sells nothing. */}
+      <Form label={t`Sale`} error={sell.error} onSubmit={() => undefined}>
+        <details ref={details} className={css.details}>
+          <summary>{t`Buyer’s name and address (optional)`}</summary>
+          <ContactFields contact={contact} error={sell.error} onChange={setContact} />
+        </details>
+        <p role="status" className={css.total}>
+          <span>{t`Total for ${plural(count, { one: '# ticket', other: '# tickets' })}`}</span> <strong>{price}</strong>
+        </p>
+        <ErrorNotice error={sell.error} fields={['code', ...contact_fields]} />
+        <Button look="primary" disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(undefined, { onSuccess: onSold })}>
+          {count > 0 ? label : t`Choose tickets`}
+        </Button>
+      </Form>
+    </div>
+  );
+}
+
+function CodeForm({ code, saleError, onChange }: { code: TypedCode; saleError: unknown; onChange: () => void }): ReactNode {
+  const error = code.error ?? saleError;
+  const most = code.applied?.code?.maxTickets;
+  const apply = (): void => {
+    onChange();
+    code.apply();
+  };
+  const type = (text: string): void => {
+    onChange();
+    code.type(text);
+  };
+  const accepted = most ? t`The code is applied. It is for at most ${plural(most, { one: '# ticket', other: '# tickets' })}.` : t`The code is applied.`;
+  return (
+    <Form label={t`Apply a code`} error={error} onSubmit={apply}>
+      <div>
+        <div className={css.inline}>
+          <Field label={t`Code (optional)`} autoComplete="off" value={code.text} errors={fieldErrors(error, 'code')} onChange={({ target }) => type(target.value)} />
+          <Button type="submit" busy={code.isPending}>
+            {t`Apply`}
+          </Button>
+        </div>
+        <p role="status" className={css.small}>
+          {code.applied && accepted}
+        </p>
+      </div>
+      <ErrorNotice error={code.error} fields={['code']} />
+    </Form>
+  );
+}

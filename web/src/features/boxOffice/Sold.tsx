@@ -1,0 +1,25 @@
+// What to do after a sale: collect the money, and print the tickets.
+import { t } from '@lingui/core/macro';
+import type { ReactNode } from 'react';
+import { Button } from '@/components/Button';
+import { FileLink } from '@/components/FileLink';
+import { Notice } from '@/components/Notice';
+import { money } from '@/lib/format';
+import type { Sale } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+
+export function PrintTickets({ sale }: { sale: Sale }): ReactNode {
+  return sale.items.some(({ status }) => status === 'valid') && <FileLink asButton href={`/api/orders/${sale.orderId}/tickets.pdf`}>{t`Print tickets`}</FileLink>;
+}
+
+export function Sold({ sale, onNext }: { sale: Sale; onNext: () => void }): ReactNode {
+  const amount = money(sale.total, useCurrency());
+  const toCollect = sale.total === 0 ? t`The tickets are issued. There is nothing to collect.` : sale.boxOffice === 'cash' ? t`Sold. Collect ${amount} in cash.` : t`Sold. Collect ${amount} at the card terminal.`;
+  const actions = (
+    <>
+      <PrintTickets sale={sale} />
+      <Button look="primary" onClick={onNext}>{t`Next customer`}</Button>
+    </>
+  );
+  return <Notice tone="good" outcome title={sale.refunds.length > 0 ? t`The refund is recorded.` : toCollect} actions={actions} />;
+}

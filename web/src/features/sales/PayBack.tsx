@@ -1,0 +1,39 @@
+// Money that the box office owes a buyer, and the form that records its payout.
+import { t } from '@lingui/core/macro';
+import { useQueryClient } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { CommandForm } from '@/components/CommandForm';
+import { Notice } from '@/components/Notice';
+import { announce } from '@/lib/announce';
+import { money } from '@/lib/format';
+import { keys } from '@/lib/keys';
+import type { Sale } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import { refundSale } from './api';
+import css from './sales.module.css';
+
+export function PayBack({ sale, mayRecord }: { sale: Sale; mayRecord: boolean }): ReactNode {
+  const client = useQueryClient();
+  const amount = money(sale.owed, useCurrency());
+  async function run(): Promise<void> {
+    try {
+      await refundSale(sale, { relist: false });
+      announce(t`The refund is recorded.`);
+    } finally {
+      await client.invalidateQueries({ queryKey: keys.orders });
+    }
+  }
+  const question = { question: t`Have you paid back ${amount}?`, consequence: t`It is entered in the cash report under your name. This cannot be undone.`, yes: t`Yes, it is paid back`, no: t`Not yet` };
+  return (
+    <>
+      <Notice tone="wait" title={t`${amount} is still owed to the buyer`}>
+        {t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}
+      </Notice>
+      {mayRecord && (
+        <div className={css.narrow}>
+          <CommandForm label={t`Record as paid back`} look="plain" fields={[]} confirm={question} run={run} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+// How a sale's price came about, who it is for, and its invoices. It lists only what the sale has.
+import { t } from '@lingui/core/macro';
+import type { ReactNode } from 'react';
+import { FileLink } from '@/components/FileLink';
+import { money } from '@/lib/format';
+import { paymentNames } from '@/lib/office';
+import { percentText } from '@/lib/percent';
+import type { Sale } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import css from './sales.module.css';
+
+/** A link cannot carry the operator's token, so the operator gets the documents' numbers without `hasLinks`. */
+export function SaleFacts({ sale, hasLinks }: { sale: Sale; hasLinks: boolean }): ReactNode {
+  const currency = useCurrency();
+  const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, contact = {}, invoices = [] } = sale;
+  const facts = [
+    [t`Box office`, boxOffice && paymentNames()[boxOffice]],
+    [t`Code`, code],
+    [t`Discount`, discount && money(discount, currency)],
+    [t`Included booking fee`, bookingFee && money(bookingFee, currency)],
+    [t`Included tax (${{ rate: percentText(taxRate ?? 0) }})`, taxRate !== undefined && money(tax, currency)],
+    [t`Name`, contact.name],
+    [t`E-mail`, contact.email],
+    [t`Postal address`, contact.address],
+    [t`Tax number`, contact.taxId],
+  ].filter((fact): fact is [string, string] => Boolean(fact[1]));
+  return (
+    <>
+      {facts.length > 0 && (
+        <dl className={css.facts}>
+          {facts.map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>
+                <bdi>{value}</bdi>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {(invoices.length > 0 || sale.invoicePending) && (
+        <ul className={css.actions} aria-live="polite">
+          {invoices.map(({ kind, number, url }) => {
+            const name = kind === 'invoice' ? t`Invoice ${number}` : t`Credit note ${number}`;
+            return <li key={url}>{hasLinks ? <FileLink href={url}>{name}</FileLink> : name}</li>;
+          })}
+          {sale.invoicePending && <li className="soft">{t`An invoice or credit note is being issued.`}</li>}
+        </ul>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,28 @@
+// Exports as files.
+import { t } from '@lingui/core/macro';
+import { actsFor } from './actsFor';
+import { ApiError, Unreachable } from './api';
+import type { ErrorEntry } from './schema';
+
+const file_kept_ms = 60_000;
+
+/** Where numbers have a decimal comma, spreadsheets expect semicolons. They follow the system, not the page. */
+export const csvSeparator = (): string => ((0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma');
+
+async function fetchFile(path: string, headers: Record<string, string>): Promise<Blob> {
+  try {
+    const response = await fetch(path, { headers, cache: 'no-store' });
+    if (response.ok) return await response.blob();
+    const { errors = [{ message: t`Something went wrong here.` }] } = (await response.json()) as { errors?: ErrorEntry[] };
+    throw new ApiError(response.status, errors, Number(response.headers.get('Retry-After')) * 1000 || 0);
+  } catch (error) {
+    throw error instanceof ApiError ? error : new Unreachable();
+  }
+}
+
+/** Saves a file whose request must name the organisation in a header, which a link cannot do. */
+export async function download(path: string, name: string, user: string | null, organisation: string | undefined): Promise<void> {
+  const href = URL.createObjectURL(await fetchFile(path, { ...actsFor(user), ...(organisation ? { 'Usher-Organisation': organisation } : {}) }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), file_kept_ms);
+}
