@@ -86,7 +86,11 @@ class BoxOffice(OfficeShop):
         self.assertIn("box office", self.only_mail(guest, "Cancelled").text)
         [owed] = eventually("the debt", lambda: self.seller.does("GET", "box-office/owed"))
         self.assertEqual(picked(owed, "orderId", "owed", "refunded"), [sale["orderId"], 40, 0])
-        self.seller.does("POST", f"orders/{sale['orderId']}/refunds")
+        refunds = f"orders/{sale['orderId']}/refunds"
+        for _ in range(2):
+            self.seller.call("POST", refunds, ticketIds=[sale["items"][0]["ticketId"]])
+            self.assertEqual(picked(self.sale(sale["orderId"]), "owed", "refunded"), [20, 20])
+        self.seller.does("POST", refunds)
         self.assertEqual(self.seller.does("GET", "box-office/owed"), [])
         self.assertEqual(self.report(), [[self.seller.email, "cash", 2, 40, 40, 0]])
 

@@ -215,6 +215,8 @@ Money choose_tickets(const Order::State& order, const Order::Payment& payment,
     prices.minor += item.price.minor;
     if (!is_owed) refund.amount.minor += item.price.minor;
   }
+  // At the counter it records money that was handed over, which is only for the named tickets.
+  if (payment.counter() && !request.tickets.empty()) refund.amount = prices;
   refund.amount = std::min(refund.amount, refundable(order, payment));
   if (refund.tickets.empty() && payment.books) refund.attempt = 1;
   return prices;
