@@ -18,6 +18,12 @@ namespace usher::sim::shop {
 
 enum class PayoutMode { off, direct, held };
 
+// The first seller's codes. One takes 20% off Adult and the hidden category Member, and one
+// takes 7.00 off every public category.
+inline const std::string members_code = "MEMBERS";
+inline const std::string open_code = "SEVEN";
+inline constexpr std::uint64_t members_code_uses = 4;
+
 struct ShowFacts {
   ShowId id;
   UserId seller;
@@ -30,11 +36,18 @@ struct ShowFacts {
   std::map<TimeMs, std::map<std::string, Cents>> former_prices = {};  // by when they ended
   // The seat, and from the acknowledged hold until its release is asked for.
   std::vector<std::tuple<TicketId, TimeMs, TimeMs>> holds = {};
+  Cents fee = 0;          // added to each ticket that is not free
+  Cents tax_percent = 0;  // without it there are no invoices
+  bool adds_tax = false;
+  bool are_prices_in_use = false;  // by an edit, or by the box office, which sells during a stop
 
   [[nodiscard]] Cents price_at(TimeMs time, const std::string& category) const {
     const auto former = former_prices.upper_bound(time);
     return (former == former_prices.end() ? prices : former->second).at(category);
   }
+  // What a buyer pays who has typed `code`, which may be empty.
+  [[nodiscard]] Cents total_at(TimeMs time, const std::string& category,
+                               const std::string& code) const;
 };
 
 struct Sale;
@@ -64,6 +77,7 @@ struct Line {
   bool has_ended = false;     // it admits nobody
   bool goes_back = false;     // to the reseller, as soon as it is neither reserved nor used
   bool is_passed_on = false;  // it has gone back, so the buyer keeps the price after an appeal
+  std::set<TicketId> moved_between = {};  // all its tickets, if the box office has moved it
 };
 
 // An order that was placed. The fields from `is_paid` on change as its story goes on.
@@ -75,6 +89,8 @@ struct Sale {
   std::vector<Line> lines = {};
   Sale* earlier = nullptr;  // of a resale
   UserId reseller = {};
+  std::string code = {};
+  bool is_at_counter = false;
 
   bool is_paid = false;
   TimeMs paid_at = 0;                     // when the buyer was told
@@ -92,6 +108,7 @@ struct Sale {
 
   [[nodiscard]] Cents total() const;
   [[nodiscard]] Sale& first() { return earlier ? earlier->first() : *this; }
+  [[nodiscard]] Cents paid_back_at_counter() const;
   [[nodiscard]] Line& line_of(const TicketId& ticket);
   [[nodiscard]] bool is_cancelled() const { return show && show->is_cancelled; }
 };
@@ -135,6 +152,7 @@ class JudgesBooks {
   [[nodiscard]] Cents owed_to_buyer(const Sale& sale) const;
   [[nodiscard]] Cents commission(Cents total, Cents gone_back) const;
   [[nodiscard]] Cents frozen(const Sale& sale) const;
+  [[nodiscard]] Cents staying(const Sale& sale) const;  // with the payee and the shop
   [[nodiscard]] Cents cover(const Sale& sale, const Line& line) const;
 
   const PayoutMode mode;
@@ -149,7 +167,6 @@ class JudgesBooks {
   void follow_late_win(Sale& sale, Line& line);
   void end(Sale& sale, Line& line) const;
   [[nodiscard]] Cents due_to_buyer(const Sale& sale) const;
-  [[nodiscard]] Cents staying(const Sale& sale) const;
 
   const Bank& bank_;
 };

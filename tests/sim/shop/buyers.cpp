@@ -13,8 +13,6 @@ const auto& any_key(Dice& dice, const Map& map) {
   return std::next(map.begin(), static_cast<std::ptrdiff_t>(dice.below(map.size())))->first;
 }
 
-ShowFacts& any_show(Shop& shop) { return shop.books.shows[shop.dice.one_in(3) ? 1 : 0]; }
-
 WantedItem any_item(Dice& dice, const ShowFacts& show) {
   if (show.prices.contains("Adult") && dice.one_in(4))
     return {{}, 1, false, ticket_at(show.id, dice.below(seat_count + 8))};
@@ -25,10 +23,7 @@ OrderRequest any_wish(Shop& shop) {
   Dice& dice = shop.dice;
   if (dice.one_in(2) && !shop.listings.empty())
     return {std::nullopt, {WantedItem{{}, 1, false, any_key(dice, shop.listings)}}};
-  const ShowFacts& show = any_show(shop);
-  OrderRequest wanted{show.id, {any_item(dice, show)}};
-  if (dice.one_in(2)) wanted.items.push_back(any_item(dice, show));
-  return wanted;
+  return any_order(dice, any_show(shop));
 }
 
 PaymentAttempt any_attempt(Shop& shop, const Sale& sale) {
@@ -54,22 +49,39 @@ Story meet_challenge(Shop& shop, Sale& sale, PaymentId payment) {
   co_return Done{};
 }
 
+}  // namespace
+
+ShowFacts& any_show(Shop& shop) { return shop.books.shows[shop.dice.one_in(3) ? 1 : 0]; }
+
+OrderRequest any_order(Dice& dice, const ShowFacts& show) {
+  OrderRequest wanted{show.id, {any_item(dice, show)}};
+  if (dice.one_in(2)) wanted.items.push_back(any_item(dice, show));
+  if (show.prices.contains("Member") && dice.one_in(3))
+    wanted.code = dice.one_in(3) ? open_code : members_code;
+  return wanted;
+}
+
 void complete(Shop& shop, Sale& sale, std::optional<PaymentId> payment) {
   shop.books.complete(sale, payment);
   sale.paid_at = shop.now();
   if (!sale.earlier) shop.first_sales.push_back(&sale);
-  shop.count(sale.earlier ? "resold" : payment ? "sold" : "free");
+  shop.count(sale.earlier         ? "resold"
+             : payment            ? "sold"
+             : sale.is_at_counter ? "sold at the counter"
+                                  : "free");
+  if (!sale.code.empty()) shop.count("code " + sale.code + " used");
   std::string lines;
   for (const Line& line : sale.lines)
     lines += " " + std::to_string(line.price) + " for " + line.ticket.hex();
   shop.note(sale, "paid" + lines);
 }
 
-}  // namespace
-
 // The shop chooses the places. Their prices are the ones that the seller set.
-Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order) {
+Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, const std::string& code,
+                  bool is_at_counter) {
   Sale& sale = shop.books.sales.emplace(id, Sale{id, order.buyer, {}}).first->second;
+  sale.code = code;
+  sale.is_at_counter = is_at_counter;
   if (!order.show) {
     const Listed& listed = shop.listings.at(order.ticket.id);
     sale.payee = listed.seller;
@@ -79,12 +91,15 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order) {
   for (ShowFacts& show : shop.books.shows)
     if (show.id == order.show->id) sale.show = &show;
   sale.payee = sale.show->seller;
-  for (const OrderedSeat& seat : order.show->seats)
-    sale.lines.push_back({seat.ticket, sale.show->price_at(order.placed_at, seat.category)});
+  for (const OrderedSeat& seat : order.show->seats) {
+    sale.lines.push_back({seat.ticket, sale.show->total_at(order.placed_at, seat.category, code)});
+    shop.expect(seat.category != "Member" || code == members_code || is_at_counter || order.resale,
+                "codes", "order " + id.hex() + " got a hidden category without its code");
+  }
   for (const auto& [ticket, from, until] : sale.show->holds)
     for (const Line& line : sale.lines)
-      shop.expect(order.resale || line.ticket != ticket || order.placed_at <= from ||
-                      order.placed_at >= until,
+      shop.expect(order.resale || is_at_counter || line.ticket != ticket ||
+                      order.placed_at <= from || order.placed_at >= until,
                   "holds", "order " + id.hex() + " got the held seat " + ticket.hex());
   return sale;
 }
@@ -114,12 +129,12 @@ Story cancel(Shop& shop, Sale& sale) {
   co_return Done{};
 }
 
-Story check_out(Shop& shop, OrderId id) {
+Story check_out(Shop& shop, OrderId id, std::string code) {
   const auto placed = co_await shop.client.call(the_operator, request::read_order, id);
   shop.expect(placed.has_value(), "orders", "the acknowledged order " + id.hex() + " is lost");
   if (!placed) co_return Done{};
   const Order::State& order = *placed->state;
-  Sale& sale = enter_order(shop, id, order);
+  Sale& sale = enter_order(shop, id, order, code, /*is_at_counter=*/false);
   // Resales are bought in episodes. This buyer only gets in their way.
   if (order.resale) co_return co_await cancel(shop, sale);
   if (sale.total() == 0 && order.status == Order::Status::complete)
@@ -138,7 +153,7 @@ Story go_shopping(Shop& shop) {
   const auto placed =
       co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);
   if (!placed) co_return Done{};
-  co_await check_out(shop, placed->id);
+  co_await check_out(shop, placed->id, wanted.code);
   if (!shop.dice.one_in(8)) co_return Done{};
   const auto again =
       co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);

@@ -23,6 +23,21 @@ Cents Sale::total() const {
   return sum;
 }
 
+Cents Sale::paid_back_at_counter() const {
+  Cents sum = 0;
+  for (const Line& line : lines) sum += is_at_counter && line.is_refunded ? line.price : 0;
+  return sum;
+}
+
+Cents ShowFacts::total_at(TimeMs time, const std::string& category, const std::string& code) const {
+  Cents price = price_at(time, category);
+  if (code == members_code && (category == "Adult" || category == "Member"))
+    price -= (price * 20 + 50) / 100;
+  if (code == open_code && category != "Member") price -= 700;
+  if (price <= 0) return 0;
+  return price + fee + (adds_tax ? ((price + fee) * tax_percent + 50) / 100 : 0);
+}
+
 Returned JudgesBooks::returned(const Sale& sale) const {
   return sale.payment ? returned_of(bank_.ledger.at(*sale.payment)) : Returned{};
 }
@@ -48,7 +63,8 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
 
 Cents JudgesBooks::owed_to_buyer(const Sale& sale) const {
   const Returned gone = returned(sale);
-  return due_to_buyer(sale) - gone.unasked() - gone.refunded - sale.paid_by_hand;
+  return due_to_buyer(sale) - gone.unasked() - gone.refunded - sale.paid_by_hand -
+         sale.paid_back_at_counter();
 }
 
 // The proceeds of a line's resale make good its part of the sale's chargebacks. That part is in
@@ -78,7 +94,7 @@ Cents JudgesBooks::staying(const Sale& sale) const {
 Entitlements JudgesBooks::entitlements(const Sale& sale) const {
   if (!sale.is_paid) return {};
   const Cents stays = staying(sale);
-  const Cents fee = commission(sale.total(), sale.total() - stays);
+  const Cents fee = sale.is_at_counter ? 0 : commission(sale.total(), sale.total() - stays);
   Cents withheld = 0;
   if (sale.earlier)
     if (const Line& line = sale.earlier->line_of(sale.lines.front().ticket); line.resale == &sale)

@@ -15,6 +15,7 @@ struct Choice {
 // What a new refund or chargeback means depends on the money that has moved, so none is started
 // while an earlier refund is on its way.
 std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
+  if (sale.is_at_counter) return {{come_to_the_door, 2}, {refund_at_box_office, 3}, {move_seat, 1}};
   const auto& family = sale.first().family;
   const bool is_owed = std::any_of(family.begin(), family.end(), [&](const Sale* each) {
     return shop.books.owed_to_buyer(*each) > 0;
@@ -31,6 +32,7 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
                                  {refund_at_the_door, 3},
                                  {refund_amount, 3},
                                  {void_tickets, 1},
+                                 {move_seat, 2},
                                  {release_early, 1}});
   const std::size_t risk = family.size() > 1 ? 3 : 1;
   if (is_decided)

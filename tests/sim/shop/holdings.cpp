@@ -14,8 +14,9 @@ bool is_named(const std::vector<TicketId>& tickets, const Line& line) {
 }  // namespace
 
 Line& Sale::line_of(const TicketId& ticket) {
-  return *std::find_if(lines.begin(), lines.end(),
-                       [&](const Line& line) { return line.ticket == ticket; });
+  return *std::find_if(lines.begin(), lines.end(), [&](const Line& line) {
+    return line.ticket == ticket || line.moved_between.contains(ticket);
+  });
 }
 
 bool JudgesBooks::admits(const Seat& seat) {

@@ -41,6 +41,13 @@ Expected expected_of(Shop& shop) {
     expected.shop.add(commission, -due.commission);
     expected.payees[sale.payee] += due.payee;
   }
+  for (const auto& [id, sale] : shop.books.sales) {
+    if (!sale.is_at_counter || !sale.is_paid) continue;
+    expected.shop.add(counter_sales, sale.total());
+    expected.shop.add(counter_refunds, -sale.paid_back_at_counter());
+    expected.shop.add(counter_owed, -shop.books.owed_to_buyer(sale));
+    expected.shop.add(counter_takings, -shop.books.staying(sale));
+  }
   return expected;
 }
 
@@ -138,7 +145,8 @@ Story compare_ledger(Shop& shop, Finding& difference) {
   const auto sums = co_await reading;
   const Balances& all = sums.value().all;
   for (const LedgerAccount account :
-       {charges, refunds, disputes, other_refunds, disputed, owed, commission, cover})
+       {charges, refunds, disputes, other_refunds, disputed, owed, commission, cover, counter_sales,
+        counter_refunds, counter_owed, counter_takings})
     compare(difference, "ledger", "the account " + std::string{name_of(account)}, all[account],
             expected.shop[account]);
   compare(difference, "ledger", "the balance at the gateway", all.at_gateway(),
@@ -158,6 +166,11 @@ void compare_parties(Shop& shop, Finding& difference) {
   Cents shops = 0;
   std::map<UserId, Cents> payees;
   for (auto& [id, sale] : shop.books.sales) {
+    if (sale.is_at_counter) {
+      compare(difference, "parties", "the charge for the cash sale " + id.hex(),
+              shop.bank.paid_with_card(id), 0);
+      continue;
+    }
     const Entitlements due = shop.books.entitlements(sale);
     compare(difference, "parties", "what the buyer paid for order " + id.hex(),
             shop.bank.paid_with_card(id) - sale.paid_by_hand,

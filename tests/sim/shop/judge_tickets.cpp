@@ -174,7 +174,8 @@ Story compare_stranded_tickets(Shop& shop) {
 void compare_mail(Shop& shop) {
   const std::set kinds{MailKind::confirmation, MailKind::transfer_received,
                        MailKind::voided,       MailKind::resale_undone,
-                       MailKind::dispute_lost, MailKind::ticket_reinstated};
+                       MailKind::dispute_lost, MailKind::ticket_reinstated,
+                       MailKind::seats_moved};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
     if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];

@@ -27,6 +27,29 @@ Story manage_season(Shop& shop);
 Story hold_seat(Shop& shop);
 Story compare_season(Shop& shop);
 
+// ---- codes.cpp
+Story make_codes(Shop& shop);
+Story compare_code_uses(Shop& shop);
+
+// ---- box_office.cpp
+Story sell_at_box_office(Shop& shop);
+Story refund_at_box_office(Shop& shop, Sale& sale);
+Story move_seat(Shop& shop, Sale& sale);
+Story compare_cash_report(Shop& shop);
+// After a restore.
+Story look_up_moved_seats(Shop& shop);
+Story repeat_cash_refunds(Shop& shop);
+
+// ---- invoices.cpp
+Story enter_invoice_details(Shop& shop);
+Story issue_invoices(Shop& shop);
+Story compare_invoices(Shop& shop);
+
+// ---- audience.cpp
+Story message_holders(Shop& shop);
+void compare_messages(Shop& shop);
+Story search_for_sales(Shop& shop);
+
 // ---- team.cpp
 Story invite_team(Shop& shop);
 Story work_in_team(Shop& shop);
@@ -36,8 +59,12 @@ Story compare_team(Shop& shop);
 Story go_shopping(Shop& shop);
 Story use_waiting_list(Shop& shop);
 // Enters a placed order into the books, and pays or abandons it.
-Story check_out(Shop& shop, OrderId id);
-Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order);
+Story check_out(Shop& shop, OrderId id, std::string code = {});
+Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, const std::string& code,
+                  bool is_at_counter);
+void complete(Shop& shop, Sale& sale, std::optional<PaymentId> payment);
+[[nodiscard]] ShowFacts& any_show(Shop& shop);
+[[nodiscard]] OrderRequest any_order(Dice& dice, const ShowFacts& show);
 Story pay(Shop& shop, Sale& sale);  // one attempt, until its outcome is definite
 Story cancel(Shop& shop, Sale& sale);
 

@@ -30,6 +30,15 @@ Story scan_soon(Shop& shop, Seat& seat, RefundId refund, bool& came_late) {
   co_return co_await scan(shop, seat, seat.codes.back());
 }
 
+// Takes the line of a resale as it was before the refund.
+void expect_unused(Shop& shop, Sale& sale, const Line& before) {
+  const Line& line = sale.lines.front();
+  shop.expect(before.goes_back || !line.goes_back || !line.seat->is_used || line.price == 0 ||
+                  sale.is_cancelled(),
+              "used resales",
+              "a reseller lost both the price and the ticket" + shop.notes[sale.first().id]);
+}
+
 Story advance_debt(Shop& shop, Sale& sale) {
   sale.is_advanced = true;
   shop.note(sale, "the operator says to pay");
@@ -82,7 +91,9 @@ Story refund_tickets(Shop& shop, Sale& sale) {
   if (!is_granted) co_return Done{};
   shop.count(request.tickets.empty() ? "whole refund" : "ticket refunded");
   shop.count(request.relist ? "relisted" : "not relisted");
+  const Line before = sale.lines.front();
   shop.books.refund_tickets(sale, request.tickets);
+  expect_unused(shop, sale, before);
   co_return Done{};
 }
 
@@ -95,7 +106,9 @@ Story refund_amount(Shop& shop, Sale& sale) {
   if (!is_granted) co_return Done{};
   shop.count("amount refunded");
   sale.refunded_amounts += request.amount->minor;
+  const Line before = sale.lines.front();
   shop.books.follow_money(sale);
+  expect_unused(shop, sale, before);
   co_return Done{};
 }
 
@@ -123,7 +136,9 @@ Story refund_at_the_door(Shop& shop, Sale& sale) {
   if (!is_granted) co_return Done{};
   shop.expect(!(came_late && line.seat->is_used), "door",
               "a ticket admitted while its refund was under way" + shop.notes[sale.first().id]);
+  const Line before = sale.lines.front();
   shop.books.refund_tickets(sale, request.tickets);
+  expect_unused(shop, sale, before);
   co_return Done{};
 }
 

@@ -11,6 +11,15 @@ namespace {
 
 constexpr std::size_t rows_max = 5'000;  // more than any run makes
 
+Task<Checkout> checkout_of(Invocation call, OrderRequest wanted, DurationMs hold_ms, OnceKey key) {
+  Checkout checkout{wanted, hold_ms, {key, call.deadline()}};
+  if (wanted.code.empty()) co_return checkout;
+  const auto found = co_await find_code(call, wanted.show_id(), wanted.code);
+  if (!found) co_return tl::unexpected{found.error()};
+  checkout.code = *found;
+  co_return checkout;
+}
+
 }  // namespace
 
 Task<Seen<Account>> change_account(Invocation call, UserId user, Account::Command command) {
@@ -66,7 +75,15 @@ Task<Seen<Ticket>> take_down(Invocation call, TicketId ticket) {
 }
 
 Task<PlacedOrder> order(Invocation call, OrderRequest wanted, DurationMs hold_ms, OnceKey key) {
-  return place_order(call, {std::move(wanted), hold_ms, {key, call.deadline()}});
+  const auto checkout = co_await checkout_of(call, std::move(wanted), hold_ms, key);
+  if (!checkout) co_return tl::unexpected{checkout.error()};
+  co_return co_await place_order(call, *checkout);
+}
+
+Task<PlacedOrder> sell(Invocation call, OrderRequest wanted, AtCounter counter, OnceKey key) {
+  const auto checkout = co_await checkout_of(call, std::move(wanted), call.step_ms, key);
+  if (!checkout) co_return tl::unexpected{checkout.error()};
+  co_return co_await sell_at_counter(call, *checkout, counter);
 }
 
 Task<Seen<Order>> read_order(Invocation call, OrderId order) {

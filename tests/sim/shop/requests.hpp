@@ -29,6 +29,7 @@ Task<Seen<Ticket>> offer_resale(Invocation call, TicketId ticket, OrderId order,
 Task<Seen<Ticket>> take_down(Invocation call, TicketId ticket);
 
 Task<PlacedOrder> order(Invocation call, OrderRequest wanted, DurationMs hold_ms, OnceKey key);
+Task<PlacedOrder> sell(Invocation call, OrderRequest wanted, AtCounter counter, OnceKey key);
 Task<Seen<Order>> read_order(Invocation call, OrderId order);
 Task<Seen<Order>> change_order(Invocation call, OrderId order, Order::Command command);
 Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topic);

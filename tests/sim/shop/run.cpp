@@ -26,7 +26,9 @@ constexpr std::array activities{Activity{go_shopping, 3},           Activity{pla
                                 Activity{pay_payees, 25},           Activity{block_somebody, 120},
                                 Activity{close_an_account, 250},    Activity{take_ticket_down, 200},
                                 Activity{instruct_about_show, 900}, Activity{manage_season, 100},
-                                Activity{hold_seat, 150},           Activity{work_in_team, 40}};
+                                Activity{hold_seat, 150},           Activity{work_in_team, 40},
+                                Activity{sell_at_box_office, 40},   Activity{issue_invoices, 30},
+                                Activity{message_holders, 200}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 
@@ -155,6 +157,13 @@ void remove_obstacles(Shop& shop) {
   await_stories(shop);
 }
 
+void judge_office(Shop& shop) {
+  await(shop, compare_code_uses(shop));
+  await(shop, compare_cash_report(shop));
+  await(shop, compare_invoices(shop));
+  await(shop, search_for_sales(shop));
+}
+
 void judge_tickets(Shop& shop) {
   shop.client.start(send_mail(shop));
   for (Sale* first : shop.first_sales) shop.client.start(compare_holders(shop, *first));
@@ -166,6 +175,8 @@ void judge_tickets(Shop& shop) {
   await(shop, compare_team(shop));
   await(shop, try_every_code(shop));
   compare_mail(shop);
+  compare_messages(shop);
+  judge_office(shop);
   pass(shop, retry_round_ms);
   expect_no_reminders(shop);
 }
@@ -202,6 +213,7 @@ void recover(Shop& shop) {
   }
   if (!cancels_first) await(shop, repeat_cancellations(shop));
   await(shop, lift_restored_blocks(shop));
+  await(shop, look_up_moved_seats(shop));
   await(shop, undo_restored_scans(shop));
 }
 
@@ -218,11 +230,13 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   shop.client.run_what_is_due();
   recover(shop);
   await(shop, forget_lost_sales(shop, until));
+  await(shop, repeat_cash_refunds(shop));
   for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
   await_stories(shop);
   if (!has_ended(shop)) catch_up(shop);
   audit(shop, /*is_final=*/true);
   await(shop, compare_restored_tickets(shop));
+  judge_office(shop);
   shop.sent_mails.clear();
   await(shop, send_mail(shop));
   expect_mail_for_lost_sales(shop, unreturned);
@@ -241,6 +255,7 @@ Outcome play_seed(Seed seed) {
   shop.client.run_what_is_due();
   await(shop, sign_everybody_up(shop));
   await(shop, invite_team(shop));
+  await(shop, enter_invoice_details(shop));
   const TimeMs until =
       shop.now() + shop.dice.between(3'000, trading_ticks * MovingCluster::tick_ms);
   if (!has_ended(shop)) trade(shop);

@@ -40,6 +40,8 @@ seed(disputes_are_ignored "if (is_news) change" "if (is_news && !BUG) change")
 seed(debt_is_not_retried "const DurationMs after_refusal_ms" "if (BUG) return false; RIGHT")
 seed(resale_covers_nothing "return std::min(shortfall_of_line(" "if (BUG) return {}; RIGHT")
 seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")
+seed(used_resale_is_refunded "return Rejection::resale_used;" "if (!BUG) RIGHT")
+seed(refund_has_no_credit_note "return difference != 0;" "if (BUG) return false; RIGHT")
 
 # Payouts
 seed(shop_advances_refunds "refund.awaits_cover = true;" "if (!BUG) RIGHT")

@@ -27,6 +27,7 @@ std::vector<Show::Category> categories_of(const ShowFacts& show, std::uint64_t s
   if (!show.prices.contains("Adult")) return all;
   all.push_back({"Adult", price("Adult"), {}, ""});
   all.push_back({"Child", price("Child"), {}, "Adult"});
+  all.push_back({"Member", price("Member"), {}, "Standing", true});
   return all;
 }
 
@@ -39,6 +40,15 @@ Show::Details details_of(Shop& shop, bool is_seated) {
   details.limit_per_buyer = 5;
   details.offer_ms = 2'500;
   return details;
+}
+
+void add_tax_and_fee(Dice& dice, ShowFacts& show, Show::Details& details) {
+  show.tax_percent = dice.one_in(2) ? 7 : 19;
+  show.adds_tax = dice.one_in(2);
+  show.fee = dice.between(50, 200);
+  details.tax = SalesTax{static_cast<std::uint64_t>(show.tax_percent) * 1'000, show.adds_tax};
+  details.fee = BookingFee{{show.fee}};
+  details.grid = PriceGrid{};
 }
 
 void revise(Dice& dice, Show::Details& details) {
@@ -71,7 +81,9 @@ Story edit(Shop& shop, ShowFacts& show, Show::Details& details) {
 
 // Sales pause meanwhile, so that the time of an order tells the judge its price.
 Story change_prices(Shop& shop, ShowFacts& show, Show::Details& details) {
+  if (std::exchange(show.are_prices_in_use, true)) co_return Done{};
   const auto stopped = co_await move_to(shop, show, Show::Stage::stopped);
+  show.are_prices_in_use = stopped.has_value();
   if (!stopped) co_return Done{};
   co_await shop.client.sleep(pause_ms);
   ShowFacts next = show;
@@ -84,6 +96,7 @@ Story change_prices(Shop& shop, ShowFacts& show, Show::Details& details) {
     shop.count("prices changed");
   }
   co_await shop.client.sleep(pause_ms);
+  show.are_prices_in_use = false;
   co_await move_to(shop, show, Show::Stage::published);
   co_return Done{};
 }
@@ -123,6 +136,8 @@ Story put_on_show(Shop& shop, bool is_seated) {
   show.prices["Guest"] = 0;
   if (is_seated) show.prices["Adult"] = dice.between(1'900, 2'300);
   if (is_seated) show.prices["Child"] = dice.between(600, 800);
+  if (is_seated) show.prices["Member"] = dice.between(400, 600);
+  if (is_seated || dice.one_in(2)) add_tax_and_fee(dice, show, details);
 
   const Show::Create create{show.seller, details, categories_of(show, 12)};
   const std::vector<Show::SeatGroup> groups(1, Show::SeatGroup{"Adult", seat_count, {}});
@@ -134,6 +149,7 @@ Story put_on_show(Shop& shop, bool is_seated) {
     co_await change(shop, show, alone);
   const auto published = co_await move_to(shop, show, Show::Stage::published);
   shop.expect(published.has_value(), "shows", "a show could not be published");
+  if (is_seated) co_await make_codes(shop);
 
   const bool is_doomed = dice.one_in(is_seated ? 3 : 2);
   const TimeMs cancel_at = shop.now() + dice.between(16'000, 26'000);

@@ -49,6 +49,13 @@ struct Team {
   bool is_busy = false;
 };
 
+// With the seats that were sold when it was sent, and the number of codes that each had had.
+struct Announcement {
+  const ShowFacts* show = nullptr;
+  std::uint64_t number = 0;
+  std::vector<std::pair<const Seat*, std::size_t>> seats;
+};
+
 // The members are destroyed from the last to the first, and a node that stops still answers.
 struct Shop {
   explicit Shop(Seed from);
@@ -86,7 +93,9 @@ struct Shop {
   std::vector<Sale*> first_sales;  // that are paid
   std::map<RefundId, RefundRequest> refused_refunds;
   std::map<MailId, MailRequest> sent_mails;
-  std::map<OrderId, std::string> notes;  // by first sale
+  std::vector<Announcement> announcements;
+  std::map<std::pair<UserId, std::string>, std::pair<OrderId, Cents>> documents;  // by number
+  std::map<OrderId, std::string> notes;                                           // by first sale
   Client client;
   const MarketOptions options;
   MovingCluster cluster;

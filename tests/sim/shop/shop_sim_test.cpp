@@ -30,6 +30,9 @@ const std::vector<std::string> counted_cases{
     "show edited", "prices changed", "mail show_changed", "called off",
     "cancelled before its release", "cancelled after its release", "blocked", "account closed",
     "production changed", "seat held", "member removed", "role_forbids",
+    // codes, the box office, invoices and messages
+    "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
+    "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",
     // refunds
     "whole refund", "ticket refunded", "amount refunded", "voided", "relisted", "not relisted",
     "refund_too_large", "refund bounced", "refund waits for funds", "refund not covered",
@@ -165,15 +168,23 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
     std::string check;
     Seed first_seed;  // the search keeps its kind of payouts
   };
-  const std::vector<Bug> bugs{
-      {"challenge_is_success", "charges", 1},   {"intent_stays_payable", "orders", 4},
-      {"only_first_ticket_told", "places", 4},  {"commission_is_a_cent_short", "ledger", 1},
-      {"disputes_are_ignored", "resales", 13},  {"debt_is_not_retried", "parties", 1},
-      {"resale_covers_nothing", "ledger", 1},   {"reseller_loses_ticket", "holders", 1},
-      {"shop_advances_refunds", "advances", 6}, {"payee_keeps_refunded_share", "parties", 6},
-      {"release_ignores_show", "payouts", 1},   {"blocked_payee_is_paid", "blocks", 1},
-      {"any_code_admits", "door", 1},           {"first_scan_is_ignored", "door", 1},
-      {"dispute_allows_resale", "resales", 1}};
+  const std::vector<Bug> bugs{{"challenge_is_success", "charges", 1},
+                              {"intent_stays_payable", "orders", 4},
+                              {"only_first_ticket_told", "places", 4},
+                              {"commission_is_a_cent_short", "ledger", 1},
+                              {"disputes_are_ignored", "resales", 13},
+                              {"debt_is_not_retried", "parties", 1},
+                              {"resale_covers_nothing", "ledger", 1},
+                              {"reseller_loses_ticket", "holders", 1},
+                              {"shop_advances_refunds", "advances", 6},
+                              {"payee_keeps_refunded_share", "parties", 6},
+                              {"release_ignores_show", "payouts", 1},
+                              {"blocked_payee_is_paid", "blocks", 1},
+                              {"any_code_admits", "door", 1},
+                              {"first_scan_is_ignored", "door", 1},
+                              {"dispute_allows_resale", "resales", 1},
+                              {"used_resale_is_refunded", "used resales", 1},
+                              {"refund_has_no_credit_note", "invoices", 1}};
   for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
       seeded_bug = bug.name;
       std::string found;

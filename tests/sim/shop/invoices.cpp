@@ -1,0 +1,96 @@
+// Invoices and credit notes add up to what stays with the seller, and their numbers have no gaps.
+#include <limits>
+
+#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/issuing.hpp"
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr std::size_t number_digits = 6;
+
+struct Billed {
+  Cents gross = 0;
+  Cents tax = 0;
+};
+
+Task<Seen<Invoicer>> set_invoice_details(Invocation call) {
+  const Invoicer::Command set = Invoicer::SetDetails{{{"Theatre", "Bonn"}, "", "", "UTC"}};
+  return task_of(call.market.invoices, &InvoiceService::ask, call.user(), set, call.ask_options());
+}
+
+Task<Page<DocumentSummary>> all_documents(Invocation call) {
+  const SellerPeriod always{call.user(), 0, std::numeric_limits<TimeMs>::max()};
+  return task_of(call.market.invoices, &InvoiceService::documents_in, always,
+                 PageRequest{5'000, {}});
+}
+
+// A run that fails is not repeated at once, because the next one follows soon.
+Task<Done> try_to_issue(Invocation call, std::uint64_t history) {
+  co_await issue_documents(call, history);
+  co_return Done{};
+}
+
+void expect_numbers(Shop& shop, const UserId& seller, const std::vector<DocumentSummary>& all) {
+  std::map<std::string, std::multiset<int>> series;
+  for (const DocumentSummary& document : all) {
+    const std::size_t split = document.number.size() - number_digits;
+    series[document.number.substr(0, split)].insert(std::stoi(document.number.substr(split)));
+    const std::pair content{document.order, document.gross.minor};
+    const auto known = shop.documents.try_emplace({seller, document.number}, content).first;
+    shop.expect(known->second == content, "invoices", document.number + " names two documents");
+  }
+  for (const auto& [name, numbers] : series) {
+    int next = 1;
+    for (const int number : numbers)
+      shop.expect(number == next++, "invoices", "there is a gap before " + std::to_string(number));
+  }
+}
+
+// A reseller who is paid by payout issues no invoice.
+void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
+  const bool is_billed = sale.is_paid && sale.show && sale.show->tax_percent > 0 &&
+                         (!sale.earlier || shop.books.mode == PayoutMode::off);
+  const Cents right = is_billed ? shop.books.staying(sale) : 0;
+  const Cents percent = is_billed ? sale.show->tax_percent : 0;
+  const Cents tax = (2 * right * percent + 100 + percent) / (2 * (100 + percent));
+  // The tax of a part is rounded for each of its lines.
+  const auto slack = right == 0 || right == sale.total() ? 0 : std::ssize(sale.lines);
+  shop.expect(billed.gross == right && std::abs(billed.tax - tax) <= slack, "invoices",
+              "order " + sale.id.hex() + " is billed " + std::to_string(billed.gross) +
+                  " with tax " + std::to_string(billed.tax) + " instead of " +
+                  std::to_string(right) + " with " + std::to_string(tax) +
+                  shop.notes[sale.first().id]);
+}
+
+}  // namespace
+
+Story enter_invoice_details(Shop& shop) {
+  for (std::size_t i = 0; i < seller_count; ++i)
+    co_await shop.client.call(shop.people[i].id, set_invoice_details);
+  co_return Done{};
+}
+
+Story issue_invoices(Shop& shop) {
+  return shop.client.call(the_operator, try_to_issue, std::uint64_t{shop.restored ? 1U : 0U});
+}
+
+Story compare_invoices(Shop& shop) {
+  const std::uint64_t history = shop.restored ? 1 : 0;
+  co_await shop.client.call(the_operator, issue_documents, history);
+  std::map<OrderId, Billed> billed;
+  for (const ShowFacts& show : shop.books.shows) {
+    const auto page = co_await shop.client.call(show.seller, all_documents);
+    expect_numbers(shop, show.seller, page.value().rows);
+    for (const DocumentSummary& document : page->rows) {
+      billed[document.order].gross += document.gross.minor;
+      billed[document.order].tax += document.tax.minor;
+      shop.count(document.gross < Money{} ? "credit note" : "invoice");
+    }
+  }
+  for (auto& [id, sale] : shop.books.sales) expect_billed(shop, sale, billed[id]);
+  co_return Done{};
+}
+
+}  // namespace usher::sim::shop
