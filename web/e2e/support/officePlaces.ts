@@ -25,7 +25,7 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
     {
       name: 'box-office', who: 'cashier', path: `/box-office?show=${show}`, shows: 'is still owed to the buyer',
       then: async (page) => {
-        await chooseSeats(page, 1);
+        await chooseSeats(page, 10);
         await page.getByText('Buyer’s name and address').click();
         await sees(page, 'Sell 1 ticket for');
       },

@@ -1,4 +1,4 @@
-// A link to a PDF. It opens in a new tab, so that the page stays as it is.
+// A link to a PDF. It has a tab of its own, so that a refusal does not replace the page.
 import type { ReactNode } from 'react';
 import css from './controls.module.css';
 

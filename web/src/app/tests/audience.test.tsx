@@ -33,6 +33,10 @@ test('the box office refunds its own sale at the counter, and corrects its conta
   await user.type(screen.getByLabelText('Postal address'), '1 High St{Enter}Leeds');
   await user.click(await button('Save the contact'));
   await expect.poll(() => bodiesOf(server, `PUT ${path}`)).toEqual([{ name: '<b>Kim</b>', email: 'kim@example.com', address: '1 High St\nLeeds', taxId: '' }]);
+
+  answer(server, `DELETE ${path}/contact`, {});
+  for (const name of ['Erase the contact…', 'Erase the contact', 'Yes, erase']) await user.click(await button(name));
+  await screen.findByText('No name'); // the list of found orders forgets it too
 });
 
 test('the box office can move an online buyer, but cannot refund or print the order', async () => {

@@ -77,7 +77,7 @@ test('test sales are reported apart, and a payout is recorded only after a quest
   const { server, open } = venue;
   const line = { day: '2026-06-01', memberId: 'ada', memberEmail: 'ada@example.com', payment: 'cash', orders: 2, tickets: 3, refundedTickets: 1, sales: 66, refunds: 22, net: 44 };
   answer(server, 'GET /api/box-office/report', { timeZone: 'UTC', live: [], test: [line] });
-  const sale = addCounterSale(venue, { owed: 22 });
+  const sale = addCounterSale(venue, { owed: 22, items: [{ ticketId: seatId(0), title: 'Gala', price: 22, status: 'void' }] });
   const refunds = `POST /api/orders/${sale.orderId}/refunds`;
   answer(server, 'GET /api/box-office/owed', [sale]);
   answer(server, refunds, { status: 'succeeded' }, 201);

@@ -18,7 +18,8 @@ import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 
 type Found = Schemas['FoundOrder'];
-type Opened = (orderId: string) => ReactNode;
+export type Buyer = Pick<Found['buyer'], 'name' | 'email'>;
+type Opened = (orderId: string, onNewContact: (buyer: Buyer) => void) => ReactNode;
 
 const found_max = 50;
 
@@ -67,7 +68,8 @@ export function OrderSearch({ children }: { children: Opened }): ReactNode {
 function Row({ order, opened }: { order: Found; opened: Opened }): ReactNode {
   const currency = useCurrency();
   const [isOpen, setOpen] = useState(false);
-  const { orderId, orderStatus, buyer, tickets, total } = order;
+  const [buyer, setBuyer] = useState<Buyer>(order.buyer);
+  const { orderId, orderStatus, tickets, total } = order;
   const who = [buyer.name, buyer.email].filter(Boolean).map(isolated).join(' · ') || t`No name`;
   const facts = [
     formatDateTime(new Date(order.createdAt)),
@@ -89,7 +91,7 @@ function Row({ order, opened }: { order: Found; opened: Opened }): ReactNode {
           {t`Details`}
         </Button>
       </div>
-      {isOpen && opened(orderId)}
+      {isOpen && opened(orderId, setBuyer)}
     </li>
   );
 }

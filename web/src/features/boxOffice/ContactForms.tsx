@@ -16,7 +16,7 @@ import { type Contact, contact_fields, ContactFields, no_contact } from './Conta
 
 interface Props {
   sale: Sale;
-  onDone: () => void;
+  onDone: (contact: Contact) => void;
 }
 
 /** Without a contact, it erases the stored one. */
@@ -26,7 +26,7 @@ function useChange({ sale, onDone }: Props): (contact?: Contact) => Promise<void
     await command(contact ? 'PUT' : 'DELETE', `/api/orders/${sale.orderId}/contact`, { body: contact, idempotencyKey: newKey() });
     await client.invalidateQueries({ queryKey: keys.orders });
     announce(contact ? t`The contact is saved.` : t`The contact is erased.`);
-    onDone();
+    onDone(contact ?? no_contact);
   };
 }
 

@@ -10,7 +10,7 @@ import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { PayBack } from './PayBack';
-import { isNotCovered, isValid } from './refundable';
+import { isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
 import { SaleActions } from './SaleActions';
 import { SaleFacts } from './SaleFacts';
 import css from './sales.module.css';
@@ -27,12 +27,15 @@ interface Props {
 export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
   const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
   const { may } = useSeller();
+  const { decimals } = useCurrency();
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
   const isOwedAtCounter = sale.boxOffice !== undefined && owed > 0;
   const mayRefund = operatorToken !== undefined || (sale.boxOffice ? may('counter') : !sale.operatorRefunds && may('manage'));
-  // A new refund or a lost ticket closes the forms.
-  const stage = `${sale.refunds.length} ${sale.items.filter(isValid).length}`;
+  // PayBack refunds the rest of the sale, so it is offered only if that is exactly the debt.
+  const isAllOwed = isOwedAtCounter && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
+  // A new refund, a lost ticket or a move closes the forms.
+  const stage = [sale.refunds.length, ...sale.items.filter(isValid).map(({ ticketId }) => ticketId)].join();
   return (
     <article className={css.sale} aria-label={t`Order ${{ id: sale.orderId }}`}>
       <header>
@@ -50,7 +53,7 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
       <Proceeds sale={sale} />
       {/* The shop sends no money for the box office, so PayBack explains that debt. */}
       <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
-      {isOwedAtCounter && <PayBack sale={sale} mayRecord={operatorToken === undefined && mayRefund} />}
+      {isOwedAtCounter && <PayBack sale={sale} mayRecord={isAllOwed && operatorToken === undefined && mayRefund} />}
       {isNotCovered(sale.refunds.at(-1)) && (
         <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
           {operatorToken
@@ -58,7 +61,7 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
             : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
         </Notice>
       )}
-      {isPaid && mayRefund && !isOwedAtCounter && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      {isPaid && mayRefund && !isAllOwed && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
       {children}
     </article>
   );

@@ -50,6 +50,7 @@ function Totals({ shown }: { shown: Sale[] }): ReactNode {
   return modes.map((mode) => (
     <Section key={mode} title={mode === 'live' ? t`Totals` : t`Test totals (no real money)`}>
       <Amounts large amounts={{ ...totals[mode], covered: coverIn(totals[mode], decimals) }} />
+      {shown.some(({ boxOffice }) => boxOffice) && <p className="soft">{t`These totals leave out the box office. Its money is in the statements and the cash report.`}</p>}
     </Section>
   ));
 }

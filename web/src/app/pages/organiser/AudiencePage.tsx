@@ -4,7 +4,7 @@ import { Disclosure } from '@/components/Disclosure';
 import { Loading } from '@/components/Loading';
 import { Page, PageHead, Section } from '@/components/Page';
 import { Messages } from '@/features/audience/Messages';
-import { OrderSearch } from '@/features/audience/OrderSearch';
+import { type Buyer, OrderSearch } from '@/features/audience/OrderSearch';
 import { CorrectContact, EraseContact } from '@/features/boxOffice/ContactForms';
 import { PrintTickets } from '@/features/boxOffice/Sold';
 import { useSellerSale } from '@/features/sales/api';
@@ -22,7 +22,7 @@ export function AudiencePage(): ReactNode {
     <Permitted to="sales">
       <Page title={t`Audience`}>
         <PageHead title={t`Audience`} lead={t`Find a buyer’s order, and reach the people who are coming to a show.`} />
-        <OrderSearch>{(orderId) => <OpenOrder orderId={orderId} />}</OrderSearch>
+        <OrderSearch>{(orderId, onNewContact) => <OpenOrder orderId={orderId} onNewContact={onNewContact} />}</OrderSearch>
         <Section title={t`A show’s audience`}>
           <ChosenShow offers={({ status }) => status !== 'draft'}>
             {({ id }) => (
@@ -40,12 +40,16 @@ export function AudiencePage(): ReactNode {
   );
 }
 
-function OpenOrder({ orderId }: { orderId: string }): ReactNode {
+function OpenOrder({ orderId, onNewContact }: { orderId: string; onNewContact: (buyer: Buyer) => void }): ReactNode {
   const isAtCounter = useSeller().may('counter');
   const query = useSellerSale(orderId);
   const sale = query.data;
   if (!sale) return <Loading query={query} />;
   const hasContact = Object.values(sale.contact ?? {}).some(Boolean);
+  const closing = (close: () => void) => (buyer: Buyer) => {
+    onNewContact(buyer);
+    close();
+  };
   return (
     <SaleCard sale={sale}>
       {isAtCounter && sale.boxOffice && (
@@ -55,8 +59,8 @@ function OpenOrder({ orderId }: { orderId: string }): ReactNode {
           </div>
           <Disclosure
             items={[
-              { label: t`Correct the contact…`, form: (close) => <CorrectContact sale={sale} onDone={close} /> },
-              hasContact && { label: t`Erase the contact…`, form: (close) => <EraseContact sale={sale} onDone={close} /> },
+              { label: t`Correct the contact…`, form: (close) => <CorrectContact sale={sale} onDone={closing(close)} /> },
+              hasContact && { label: t`Erase the contact…`, form: (close) => <EraseContact sale={sale} onDone={closing(close)} /> },
             ]}
           />
         </>
