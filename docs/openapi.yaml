@@ -6310,7 +6310,7 @@ components:
         test: {type: array, items: {$ref: '#/components/schemas/CashReportLine'}}
     InvoiceDetailsForm:
       type: object
-      description: The first request needs `name` and `address`.
+      description: The first request needs `name`, `address` and `timeZone`.
       properties:
         name: {type: string, maxLength: 200}
         address: {type: string, maxLength: 300, description: At most six lines.}

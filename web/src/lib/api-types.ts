@@ -4168,7 +4168,7 @@ export interface components {
             live: components["schemas"]["CashReportLine"][];
             test: components["schemas"]["CashReportLine"][];
         };
-        /** @description The first request needs `name` and `address`. */
+        /** @description The first request needs `name`, `address` and `timeZone`. */
         InvoiceDetailsForm: {
             name?: string;
             /** @description At most six lines. */

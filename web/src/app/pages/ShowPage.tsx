@@ -6,6 +6,9 @@ import { myOrdersQuery } from '@/features/orders/api';
 import { hasPlaces, type Show } from '@/features/shows/api';
 import { useAvailability } from '@/features/shows/availability';
 import { BuyTickets } from '@/features/shows/BuyTickets';
+import { CodeEntry } from '@/features/shows/code/CodeEntry';
+import { useCode } from '@/features/shows/code/useCode';
+import { isPresale, offersOf } from '@/features/shows/offers';
 import { ShowFrame } from '@/features/shows/ShowFrame';
 import css from '@/features/shows/shows.module.css';
 import { WaitingList } from '@/features/waitingList/WaitingList';
@@ -34,11 +37,14 @@ export function ShowPage({ id }: { id: string }) {
   );
 }
 
-function Sale({ show }: { show: Show }) {
+function Sale({ show: withoutCode }: { show: Show }) {
+  const code = useCode(withoutCode);
+  const { show } = code;
   const live = useAvailability(show, 'idle');
   const { status } = show;
   const isSelling = status === 'on_sale' || status === 'scheduled';
-  const soldOut = show.categories.filter((category, i) => hasPlaces(category) && (live?.categories[i] ?? category.available) === 0);
+  // The waiting list takes no code, so it has no hidden categories.
+  const soldOut = offersOf(show, live).filter((offer) => hasPlaces(offer) && !offer.hidden && offer.left === 0);
   const about = [show.description, show.organizer && t`Presented by ${{ organizer: show.organizer }}`].filter(Boolean).join('\n');
   const tickets = (isSelling || status === 'draft') && (
     <>
@@ -61,7 +67,8 @@ function Sale({ show }: { show: Show }) {
         </Notice>
       )}
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
-      {isSelling && show.waitingRoom ? <WaitingRoom showId={show.id}>{tickets}</WaitingRoom> : tickets}
+      {isSelling && <CodeEntry code={code} />}
+      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id}>{tickets}</WaitingRoom> : tickets}
     </>
   );
 }

@@ -2,6 +2,7 @@
 // a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
 import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
+import { categoryAt } from '@/lib/categories';
 import { locale, serial } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
 import { reasonText } from '@/lib/reasons';
@@ -42,7 +43,7 @@ interface List {
   at: number;
   tickets: DoorTicket[];
   keys: TicketKeys['keys'];
-  show?: Dated & { title: string; categories: { name: string }[] };
+  show?: Dated & { title: string; categories: { name: string; index?: number }[] };
 }
 
 interface Reply {
@@ -104,7 +105,7 @@ export class Door {
   }
 
   labelOf(ticket: DoorTicket): string {
-    const category = this.list?.show?.categories[ticket.categoryIndex ?? -1]?.name;
+    const category = categoryAt(this.list?.show?.categories ?? [], ticket.categoryIndex)?.name;
     const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
     return [ticket.title, date, category, seatText(ticket), t`No. ${{ serial: serial(ticket.id) }}`].filter(Boolean).join(' · ');
   }

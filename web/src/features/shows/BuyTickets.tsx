@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useCallback, useMemo } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
-import { ErrorNotice } from '@/components/Notice';
+import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { Select } from '@/components/Select';
 import { announce, useAnnounced } from '@/lib/announce';
@@ -14,12 +14,14 @@ import { keys } from '@/lib/keys';
 import { navigate, wayIn } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
-import { hasPlaces, isSameName, planQuery, type Show, type ShowCategory } from './api';
+import { hasPlaces, planQuery, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
+import { isPresale, type Offer, offersFor, offersOf, takesCode } from './offers';
+import { fullPriceOf, includedText, priceToPay } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
 import { type Cart, forgetCart, useCart } from './useCart';
@@ -28,35 +30,49 @@ const order_tickets_max = 100;
 
 interface Shop {
   show: Show;
+  offers: Offer[];
   cart: Cart;
+  seats: Cart['seats']; // those of the cart that are offered
   change: (change: Partial<Cart>) => void;
-  room: number; // for more tickets in the cart
+  roomFor: (offer: Offer) => number; // for more tickets in the cart
   bits: Uint8Array | undefined;
-  priced: (category: ShowCategory) => string;
+  priced: (offer: Offer) => string;
 }
 
-const quotaOf = (category: ShowCategory | undefined) => category?.sharesWith ?? category?.name;
+const countOf = (cart: Cart, { number }: Offer): number => (cart.quantities[number] ?? 0) + cart.seats.filter(({ category }) => category === number).length;
+const sumOf = (offers: Offer[], amountOf: (offer: Offer) => number): number => offers.reduce((sum, offer) => sum + amountOf(offer), 0);
+const codeLimitText = (count: number): string => t`The code is for at most ${plural(count, { one: '# ticket', other: '# tickets' })}.`;
 
 export function BuyTickets({ show }: { show: Show }) {
   const currency = useCurrency();
   const live = useAvailability(show, 'live');
   const plan = useQuery(planQuery(show));
   const hall = useMemo(() => plan.data && unpack(plan.data, show.seatKinds), [plan.data, show.seatKinds]);
+  const offers = useMemo(() => offersOf(show, live), [show, live]);
+  // The cart may hold categories of a code that was removed. Only what is offered counts.
   const [cart, change] = useCart(show.id);
-  const counts = show.categories.map((_, i) => (cart.quantities[i] ?? 0) + cart.seats.filter((seat) => seat.category === i).length);
-  const count = counts.reduce((sum, each) => sum + each, 0);
-  const total = money(show.categories.reduce((sum, { price }, i) => sum + price * (counts[i] ?? 0), 0), currency);
+  const seats = useMemo(() => cart.seats.filter(({ category }) => offers.some(({ number }) => number === category)), [cart.seats, offers]);
+  const count = sumOf(offers, (offer) => countOf(cart, offer));
+  const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(cart, offer));
+  const total = money(sumOf(offers, (offer) => priceToPay(offer) * countOf(cart, offer)), currency);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
-  const priced = ({ name, price }: ShowCategory) => `${name} · ${price === 0 ? t`Free` : money(price, currency)}`;
-  const shop: Shop = { show, cart, change, room: most - count, bits: live?.bits, priced };
-  const seated = show.categories.reduce((sum, { seats }, i) => sum + (seats ? (cart.quantities[i] ?? 0) : 0), 0);
+  const mostWithCode = show.code?.maxTickets ?? Infinity;
+  const roomFor = (offer: Offer) => Math.min(most - count, takesCode(offer) ? mostWithCode - withCode : Infinity);
+  const priced = (offer: Offer) => `${offer.name} · ${priceToPay(offer) === 0 ? t`Free` : money(priceToPay(offer), currency)}`;
+  const shop: Shop = { show, offers, cart, seats, change, roomFor, bits: live?.bits, priced };
+  const seated = sumOf(offers, (offer) => (offer.seats ? (cart.quantities[offer.number] ?? 0) : 0));
+  const included = offers.some((offer) => priceToPay(offer) > 0) && includedText(show, currency);
+  const fullText = count >= most ? t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.` : withCode >= mostWithCode ? codeLimitText(mostWithCode) : null;
+  const isOverCode = withCode > mostWithCode;
+  const label = count > 0 && !isOverCode ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}` : null;
   return (
     <div className={css.buying} data-seated={show.seats > 0}>
       <Panel>
         <h2>{t`Tickets`}</h2>
         <ul className={css.stack}>
-          {show.categories.map((category, i) => hasPlaces(category) && <Quantity key={category.name} {...shop} category={category} number={i} left={live?.categories[i] ?? category.available ?? 0} accessible={(live ? live.accessible?.[i] : category.accessible) ?? 0} />)}
+          {offers.map((offer) => hasPlaces(offer) && <Quantity key={offer.name} {...shop} offer={offer} />)}
         </ul>
+        {included && <p className={css.small}>{included}</p>}
         {seated > 1 && (
           <label className={css.check}>
             <input type="checkbox" checked={cart.together} onChange={(event) => change({ together: event.target.checked })} />
@@ -64,11 +80,12 @@ export function BuyTickets({ show }: { show: Show }) {
           </label>
         )}
         {show.limitPerBuyer !== null && <p className={css.small}>{t`At most ${plural({ count: show.limitPerBuyer }, { one: '# ticket', other: '# tickets' })} per buyer.`}</p>}
+        {mostWithCode < most && <p className={css.small}>{codeLimitText(mostWithCode)}</p>}
       </Panel>
-      {hall && <OwnSeats {...shop} hall={hall} most={most} />}
+      {hall && <OwnSeats {...shop} hall={hall} fullText={fullText} />}
       {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
       {/* After the map, which would otherwise move under a finger. */}
-      {hall && cart.seats.length > 0 && (
+      {hall && seats.length > 0 && (
         <Panel>
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
@@ -81,39 +98,45 @@ export function BuyTickets({ show }: { show: Show }) {
             </>
           )}
         </p>
-        {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}` : null} />}
+        {isOverCode && <Notice tone="bad">{codeLimitText(mostWithCode)}</Notice>}
+        {/* The server refuses a code that applies to none of the tickets. */}
+        {(show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
       </div>
     </div>
   );
 }
 
-function Quantity({ category, number, left, accessible, cart, change, room, priced }: Shop & { category: ShowCategory; number: number; left: number; accessible: number }) {
+function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer: Offer }) {
+  const currency = useCurrency();
+  const { number, left, accessible } = offer;
   const quantity = cart.quantities[number] ?? 0;
-  const most = Math.max(quantity, Math.min(left - accessible, quantity + room));
-  const kind = category.seats === undefined ? t`General admission` : t`Best available seats`;
+  const most = Math.max(quantity, Math.min(left - accessible, quantity + roomFor(offer)));
+  const owner = show.categories.find(({ name, hidden }) => name === offer.sharesWith && !hidden);
+  const kind = offer.seats === undefined ? t`General admission` : t`Best available seats`;
   return (
     <li className={css.line}>
       <div>
-        <strong>{priced(category)}</strong>
+        <strong>{priced(offer)}</strong>
+        {priceToPay(offer) < fullPriceOf(offer) && <p className={css.small}>{t`${{ price: money(fullPriceOf(offer), currency) }} without the code`}</p>}
         <p className={css.small}>
-          {category.sharesWith ? t`Same places as ${{ name: category.sharesWith }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
+          {owner ? t`Same places as ${{ name: owner.name }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
         {accessible > 0 && <p className={css.small}>{t`Wheelchair or companion places among them: ${{ count: accessible }}. Choose those on the map.`}</p>}
       </div>
-      <Stepper category={category.name} value={quantity} most={most} onChange={(value) => change({ quantities: { ...cart.quantities, [number]: value } })} />
+      <Stepper category={offer.name} value={quantity} most={most} onChange={(value) => change({ quantities: { ...cart.quantities, [number]: value } })} />
     </li>
   );
 }
 
-function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: Hall }) {
+function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop & { hall: Hall }) {
   const isLost = (index: number) => bits !== undefined && !isSet(bits, index);
-  useAnnounced(cart.seats.some(({ index }) => isLost(index)) ? t`A seat that you chose is no longer available.` : null);
+  useAnnounced(seats.some(({ index }) => isLost(index)) ? t`A seat that you chose is no longer available.` : null);
   return (
     <ul className={css.stack}>
-      {cart.seats.map((chosen) => {
+      {seats.map((chosen) => {
         const seat = hall.seats[chosen.index];
         const name = seat ? nameWithKind(seat) : '';
-        const prices = show.categories.flatMap((each, i): [number, string][] => (quotaOf(each) === quotaOf(show.categories[chosen.category]) ? [[i, priced(each)]] : []));
+        const prices = offersFor(offers, hall.categories[seat?.category ?? -1] ?? '').map((offer): [number, string] => [offer.number, priced(offer)]);
         const reprice = (value: string) => change({ seats: cart.seats.map((each) => (each === chosen ? { ...each, category: Number(value) } : each)) });
         return (
           <li key={chosen.index} className={css.line}>
@@ -132,15 +155,20 @@ function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: 
   );
 }
 
-function OwnSeats({ show, hall, cart, change, room, most, bits, priced }: Shop & { hall: Hall; most: number }) {
-  const chosen = useMemo(() => new Set(cart.seats.map(({ index }) => index)), [cart.seats]);
-  const stateOf = useCallback(({ index, kind }: Seat): SeatState => (chosen.has(index) ? 'chosen' : (bits ? isSet(bits, index) : kind !== 'unsold') ? 'free' : 'taken'), [bits, chosen]);
-  const numbers = hall.categories.map((name) => show.categories.findIndex((each) => isSameName(each.name, name)));
-  const legend = numbers.map((number) => show.categories[number]).map((category) => (category ? priced(category) : ''));
+function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, priced }: Shop & { hall: Hall; fullText: string | null }) {
+  const chosen = useMemo(() => new Set(seats.map(({ index }) => index)), [seats]);
+  const offered = useMemo(() => hall.categories.map((name) => offersFor(offers, name)), [hall, offers]);
+  const stateOf = useCallback(
+    ({ index, kind, category }: Seat): SeatState => (chosen.has(index) ? 'chosen' : offered[category]?.length && (bits ? isSet(bits, index) : kind !== 'unsold') ? 'free' : 'taken'),
+    [bits, chosen, offered],
+  );
+  const legend = offered.map(([first]) => (first ? priced(first) : ''));
   const onToggle = (seat: Seat) => {
-    if (stateOf(seat) !== 'free') change({ seats: cart.seats.filter(({ index }) => index !== seat.index) });
-    else if (room <= 0) announce(t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.`);
-    else change({ seats: [...cart.seats, { index: seat.index, category: numbers[seat.category] ?? 0 }] });
+    const others = cart.seats.filter(({ index }) => index !== seat.index);
+    const offer = offered[seat.category]?.find((each) => roomFor(each) > 0);
+    if (stateOf(seat) !== 'free') change({ seats: others });
+    else if (offer) change({ seats: [...others, { index: seat.index, category: offer.number }] });
+    else if (fullText) announce(fullText);
   };
   const choice = { hall, legend, stateOf, onToggle };
   return (
@@ -148,13 +176,13 @@ function OwnSeats({ show, hall, cart, change, room, most, bits, priced }: Shop &
       <h2>{t`Or choose your own seats`}</h2>
       <SeatList {...choice} />
       <SeatMap {...choice} />
-      {room <= 0 && <p>{t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.`}</p>}
+      {fullText && <p>{fullText}</p>}
     </section>
   );
 }
 
-function itemsOf(show: Show, cart: Cart, hall: Hall | undefined): object[] {
-  return show.categories.flatMap(({ name: category }, number) => {
+function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): object[] {
+  return offers.flatMap(({ name: category, number }) => {
     const quantity = cart.quantities[number];
     const seats = cart.seats.filter((each) => each.category === number).flatMap(({ index }) => hall?.seats[index] ?? []);
     const ticketIds = hall ? seats.map((seat) => ticketIdOf(hall, seat)) : [];
@@ -162,27 +190,27 @@ function itemsOf(show: Show, cart: Cart, hall: Hall | undefined): object[] {
   });
 }
 
-function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; label: string | null }) {
+function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hall: Hall | undefined; label: string | null; code: string | undefined }) {
   const user = useCurrentUser();
   const client = useQueryClient();
   const reserve = useMutation({
-    mutationFn: (sent: Cart) => once<Order>(`show:${show.id}`, '/api/orders', { showId: show.id, items: itemsOf(show, sent, hall) }),
+    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', { showId: show.id, items: itemsOf(offers, sent.cart, hall), code: sent.code }),
     onSuccess: () => {
       forgetCart(show.id);
       void client.invalidateQueries({ queryKey: keys.myOrders });
     },
   });
   const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
-  const isReady = label !== null && (cart.seats.length === 0 || hall !== undefined);
+  const isReady = label !== null && (seats.length === 0 || hall !== undefined);
   return (
     <>
-      <ErrorNotice error={reserve.variables === cart && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
+      <ErrorNotice error={reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
       {user === null ? (
         <ButtonLink look="primary" to={wayIn()}>
           {t`Sign in to buy`}
         </ButtonLink>
       ) : (
-        <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={() => reserve.mutate(cart, { onSuccess: ({ id }) => navigate(`/orders/${id}`) })}>
+        <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={() => reserve.mutate({ cart, code }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) })}>
           {label ?? t`Choose your tickets`}
         </Button>
       )}

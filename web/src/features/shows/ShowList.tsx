@@ -11,6 +11,7 @@ import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, showListQuery } from './api';
 import { type Card, cardsOf } from './cards';
+import { fullPriceOf, includedText } from './prices';
 import css from './shows.module.css';
 import { showStates } from './states';
 
@@ -66,7 +67,8 @@ export function ShowList({ path, manage = false, organisation }: { path: string;
 
 function ShowCard({ card: { id, dates, lead: show }, to }: { card: Card; to: string }) {
   const currency = useCurrency();
-  const prices = dates.filter(({ status }) => status === show.status).flatMap(({ categories }) => categories.filter(hasPlaces)).map(({ price }) => price);
+  const prices = dates.filter(({ status }) => status === show.status).flatMap(({ categories }) => categories.filter((each) => hasPlaces(each) && !each.hidden)).map(fullPriceOf);
+  const included = Math.max(0, ...prices) > 0 && includedText(show, currency);
   const isSoldOut = show.status === 'on_sale' && show.soldOut;
   return (
     <li className={css.card} data-stock={parseInt(id.slice(8, 16), 16) % paper_stocks}>
@@ -80,6 +82,7 @@ function ShowCard({ card: { id, dates, lead: show }, to }: { card: Card; to: str
         <span className={isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status) ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>
         {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? t`Free` : t`from ${{ price: money(Math.min(...prices), currency) }}`}</strong>}
       </p>
+      {included && <p className={css.included}>{included}</p>}
     </li>
   );
 }

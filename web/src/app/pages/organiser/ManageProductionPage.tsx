@@ -8,6 +8,7 @@ import { AddDates } from '@/features/shows/productions/AddDates';
 import { DateList } from '@/features/shows/productions/DateList';
 import { ProductionControls } from '@/features/shows/productions/ProductionControls';
 import { ProductionFrame } from '@/features/shows/productions/ProductionFrame';
+import { PriceList } from '@/features/shows/seller/PriceList';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
 import { SeatMarks } from '@/features/shows/seller/SeatMarks';
 import { ShowForm } from '@/features/shows/seller/ShowForm';
@@ -32,10 +33,20 @@ export function NewProductionPage(): ReactNode {
 
 const hasTerms = (production: Production): production is OwnProduction => production.categories !== undefined;
 
+function Links({ production: { id, userId, status } }: { production: Production }): ReactNode {
+  const { id: sellerId, may } = useSeller();
+  return (
+    <>
+      <Link to={`/productions/${id}`}>{t`View as a buyer`}</Link>
+      {sellerId === userId && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage codes`}</Link>}
+    </>
+  );
+}
+
 export function ManageProductionPage({ id }: { id: string }): ReactNode {
   return (
     <SignedIn>
-      <ProductionFrame id={id} links={() => <Link to={`/productions/${id}`}>{t`View as a buyer`}</Link>}>
+      <ProductionFrame id={id} links={(production) => <Links production={production} />}>
         {(production) => (
           <AsOwner id={production.userId} otherwise={`/productions/${id}`}>
             {hasTerms(production) && <Controls production={production} />}
@@ -71,6 +82,7 @@ function Controls({ production }: { production: OwnProduction }): ReactNode {
         </Section>
       )}
       {isOpen && production.seats > 0 && !hasUnsavedSeats && may('sales') && <SeatMarks show={production} />}
+      {isOpen && <PriceList show={production} />}
       {isOpen && may('edit') && (
         <>
           <Section title={t`More dates`}>

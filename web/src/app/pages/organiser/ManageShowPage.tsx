@@ -7,6 +7,7 @@ import { SellerHolds } from '@/features/holds/Holds';
 import { Payouts } from '@/features/sales/Payouts';
 import type { Show } from '@/features/shows/api';
 import { CopyShow } from '@/features/shows/seller/CopyShow';
+import { PriceList } from '@/features/shows/seller/PriceList';
 import { SalesView } from '@/features/shows/seller/SalesView';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
 import { ShowSeatMarks } from '@/features/shows/seller/SeatMarks';
@@ -19,12 +20,17 @@ import { SignedIn } from '../SignedIn';
 import { AsOwner, Permitted } from './Permitted';
 
 function Links({ show: { id, status, userId } }: { show: Show }) {
-  const { id: sellerId, organisation, may } = useSeller();
-  const isAtDoor = status !== 'draft' && status !== 'cancelled' && sellerId === userId && may('admit');
+  const { id: sellerId, organisation, role, may } = useSeller();
+  const isOurs = sellerId === userId;
+  const isRunning = isOurs && status !== 'draft' && status !== 'cancelled';
+  const isAtDoor = isRunning && may('admit');
   return (
     <>
       <Link to={`/shows/${id}`}>{t`View as a buyer`}</Link>
       {isAtDoor && <a href={`/door?${new URLSearchParams({ show: id, ...(organisation ? { organisation } : {}) })}`}>{t`Check in at the door`}</a>}
+      {isRunning && ['owner', 'manager', 'box_office'].includes(role) && <Link to={`/box-office?show=${id}`}>{t`Sell at the box office`}</Link>}
+      {isOurs && status !== 'draft' && may('sales') && <Link to={`/audience?show=${id}`}>{t`See the audience`}</Link>}
+      {isOurs && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage codes`}</Link>}
     </>
   );
 }
@@ -82,6 +88,7 @@ function Controls({ show }: { show: Show }) {
       {!isDraft && may('sales') && <SalesView show={show} />}
       {!isDraft && isOpen && may('sales') && <SellerHolds showId={show.id} />}
       {isOpen && show.seats > 0 && !hasUnsavedSeats && may('sales') && <ShowSeatMarks show={show} />}
+      {isOpen && <PriceList show={show} />}
       {isOpen && may('edit') && (
         <Section title={t`Details`}>
           <ShowForm kind="show" show={show} onUnsaved={setUnsavedDetails} />

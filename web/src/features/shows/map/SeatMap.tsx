@@ -20,7 +20,7 @@ const close_scale = 3.4;
 
 export interface SeatChoice {
   hall: Hall;
-  legend: string[]; // by category of the hall
+  legend: string[]; // by category of the hall; empty for one that is not for sale
   stateOf: (seat: Seat) => SeatState;
   onToggle?: (seat: Seat) => void;
 }
@@ -59,6 +59,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: Se
     if (view.scale < mouse_scale_min) move(() => ({ x: seat.x, y: seat.y, scale: close_scale }));
     else if (!isInView(seat, view, -pitch)) move(() => ({ x: seat.x, y: seat.y }));
   };
+  const standingOf = (seat: Seat) => (legend[seat.category] === '' ? t`not for sale` : `${legend[seat.category]}, ${seatStates()[stateOf(seat)]}`);
   const freeAfter = (index: number) => hall.seats.find((seat) => seat.index > index && stateOf(seat) === 'free');
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -74,7 +75,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: Se
   return (
     <div className={css.stack}>
       <ul className={css.legend}>
-        {legend.map((name, category) => (
+        {legend.map((name, category) => name && (
           <li key={name}>
             <span className={css.swatch} style={{ background: colourOf(category) }} /> <bdi>{name}</bdi>
           </li>
@@ -99,7 +100,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: Se
         <Button onClick={() => zoom(zoom_step)}>{t`Zoom in`}</Button>
         <Button onClick={() => zoom(1 / zoom_step)}>{t`Zoom out`}</Button>
         <Button onClick={() => zoom(0)}>{t`Reset`}</Button>
-        <p role="status">{cursor && (cursor.kind === 'unsold' && stateOf(cursor) !== 'chosen' ? nameWithKind(cursor) : `${nameWithKind(cursor)}: ${legend[cursor.category]}, ${seatStates()[stateOf(cursor)]}`)}</p>
+        <p role="status">{cursor && (cursor.kind === 'unsold' && stateOf(cursor) !== 'chosen' ? nameWithKind(cursor) : `${nameWithKind(cursor)}: ${standingOf(cursor)}`)}</p>
       </div>
       <p id={helpId} className={css.small}>
         {onToggle && t`Tap to zoom in and choose, drag to move. By keyboard: arrows move, N finds the next free seat, Enter chooses, + and − zoom.`}

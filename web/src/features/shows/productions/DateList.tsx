@@ -38,6 +38,7 @@ export function DateList({ production: { dates, timeZone }, to, note }: Props): 
           );
         })}
       </ul>
+      {dates.some(({ lowestPrice }) => lowestPrice) && <p className={css.small}>{t`Prices include any tax and fees.`}</p>}
     </Section>
   );
 }

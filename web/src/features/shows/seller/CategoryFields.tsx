@@ -1,5 +1,6 @@
 // The categories in the form of a show.
 import { t } from '@lingui/core/macro';
+import { useId } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { fieldErrors } from '@/components/Notice';
@@ -15,6 +16,7 @@ export interface CategoryDraft {
   price: string;
   capacity: string | null;
   sharesWith: string;
+  hidden: boolean;
   isFixed: boolean; // it is published or has seats, so it cannot be removed or get other places
   storedName?: string; // absent for a new one
 }
@@ -27,12 +29,14 @@ interface Props {
 
 export function CategoryFields({ categories, error, onChange }: Props) {
   const currency = useCurrency();
+  const hintId = useId();
   return (
     <div className={css.stack}>
       <h2>{t`Categories and prices`}</h2>
       <p className={css.small}>{t`For general admission, add a category with a capacity. Seated categories can also come with the seats. A price of 0 makes tickets free.`}</p>
+      <p id={hintId} className={css.small}>{t`Only the box office and buyers with a code for it can order a hidden category.`}</p>
       {categories.map((category, i) => {
-        const { name, price, capacity, sharesWith, isFixed } = category;
+        const { name, price, capacity, sharesWith, hidden, isFixed } = category;
         const follow = (other: CategoryDraft, newName = name) => (name && other.sharesWith === name ? { ...other, sharesWith: newName } : other);
         const set = (change: Partial<CategoryDraft>) => onChange(categories.map((each) => (each === category ? { ...each, ...change } : follow(each, change.name))));
         const errors = (field: string) => fieldErrors(error, `categories[${i}].${field}`);
@@ -50,6 +54,10 @@ export function CategoryFields({ categories, error, onChange }: Props) {
               onChange={(kind) => set({ capacity: kind === 'standing' ? '100' : null, sharesWith: kind.startsWith(shared) ? kind.slice(shared.length) : '' })}
             />
             {capacity !== null && <Field label={t`Capacity`} value={capacity} inputMode="numeric" errors={errors('capacity')} onChange={(event) => set({ capacity: event.target.value })} />}
+            <label className={css.check}>
+              <input type="checkbox" checked={hidden} aria-describedby={hintId} onChange={(event) => set({ hidden: event.target.checked })} />
+              {t`Hidden`}
+            </label>
             {!isFixed && (
               <Button look="quiet" onClick={() => onChange(categories.filter((each) => each !== category).map((each) => follow(each, '')))}>
                 {t`Remove`}
@@ -59,7 +67,7 @@ export function CategoryFields({ categories, error, onChange }: Props) {
         );
       })}
       <div>
-        <Button onClick={() => onChange([...categories, { name: '', price: '', capacity: '100', sharesWith: '', isFixed: false }])}>{t`Add a category`}</Button>
+        <Button onClick={() => onChange([...categories, { name: '', price: '', capacity: '100', sharesWith: '', hidden: false, isFixed: false }])}>{t`Add a category`}</Button>
       </div>
     </div>
   );

@@ -8,6 +8,7 @@ import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { type Show, showKey, type ShowSales } from '../api';
 import css from '../shows.module.css';
+import { CategoryName } from './PriceList';
 
 const countNames = () => ({ sold: t`Sold`, held: t`In unpaid orders`, available: t`Available`, checkedIn: t`Checked in`, waiting: t`Waiting list` });
 
@@ -59,7 +60,9 @@ export function SalesView({ show }: { show: Show }) {
         <tbody>
           {sales.categories.map((category) => (
             <tr key={category.name}>
-              <th scope="row">{category.name}</th>
+              <th scope="row">
+                <CategoryName name={category.name} hidden={show.categories.find(({ name }) => name === category.name)?.hidden} />
+              </th>
               {columns.map((name) => (
                 <td key={name}>{formatCount(category[name])}</td>
               ))}

@@ -4,6 +4,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ApiError } from '@/lib/api';
 import { loadOrganiserMessages } from '@/lib/language';
+import { FakeServer } from '@/testing/fakeServer';
+import { answer, taxed } from '@/testing/shows';
 import type { SeatColumns, SeatPreview, Show } from '../api';
 import { SeatImport } from './SeatImport';
 import { upload } from './upload';
@@ -19,11 +21,11 @@ const plan = { firstTicketId: '0'.repeat(24), categories: ['Stalls'], sections: 
 const columns: SeatColumns = { titles: ['Row', 'Ref', 'Price', 'Note'], used: { row: 'Row', price: 'Price' }, ignored: ['Ref', 'Note'], ignoredCount: 2 };
 const preview: SeatPreview = { seats: 9, categories: [{ name: 'Stalls', seats: 9, price: 5 }], warnings: [], warningCount: 0, plan };
 
-async function choose(answer: (query: URLSearchParams) => unknown) {
+async function choose(answer: (query: URLSearchParams) => unknown, into = show) {
   vi.mocked(upload).mockImplementation((path) => Promise.resolve(new URLSearchParams(path.split('?')[1])).then(answer));
   render(
     <QueryClientProvider client={new QueryClient()}>
-      <SeatImport show={show} />
+      <SeatImport show={into} />
     </QueryClientProvider>,
   );
   await userEvent.upload(screen.getByLabelText(/CSV file/), new File(['x'], 'seats.csv'));
@@ -73,4 +75,14 @@ test('only a price that is missing has a field', async () => {
   await screen.findByLabelText('Price of Box');
   screen.getByText('$5.00');
   expect(screen.queryByLabelText('Price of Stalls')).not.toBeInTheDocument();
+});
+
+test('pricing a new category keeps the order of the others, and what is hidden', async () => {
+  const server = new FakeServer();
+  answer(server, 'PUT /api/shows/s', show);
+  const found = { ...preview, categories: [{ name: 'Box', seats: 9 }] };
+  await choose((query) => (query.has('preview') ? found : show), { ...show, categories: [taxed.stalls, taxed.circle, taxed.house] });
+  await userEvent.type(await screen.findByLabelText('Price of Box'), '50{Enter}');
+  await vi.waitFor(() => expect(lastPath()).not.toContain('preview'));
+  expect(server.requests('PUT')[0]?.body).toEqual({ categories: [taxed.stalls, taxed.house, taxed.circle, { name: 'Box', price: '50.00' }] });
 });

@@ -7,6 +7,7 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, outcomeProps } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { inOwnOrder } from '@/lib/categories';
 import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
@@ -115,7 +116,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
       const unpriced = added.find(({ price }) => price === null);
       if (unpriced) throw new Error(t`Enter a price for ${{ category: unpriced.name }}.`);
-      if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...show.categories, ...added] } });
+      if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...inOwnOrder(show.categories), ...added] } });
       return upload<Staged>(seatsPath(pathOf(show), source), source.file, setShare);
     },
     onSuccess: (stored) => {

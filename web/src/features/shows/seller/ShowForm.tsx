@@ -9,6 +9,7 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { inOwnOrder } from '@/lib/categories';
 import type { Currency } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { inField, tidyPrice } from '@/lib/price';
@@ -19,6 +20,7 @@ import { keyOf, pathOf, type Staged } from '../api';
 import { dateFieldNames, DateFields } from '../productions/DateFields';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
+import { pricing_fields, type PricingEdits, PricingFields } from './PricingFields';
 import { timeInputType, withTimeFields } from './timeErrors';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
@@ -61,16 +63,17 @@ const fieldHints = () => ({
 } as Record<string, string>);
 
 type Name = keyof ReturnType<typeof fieldLabels>;
-type Edits = Partial<Record<Name, string>> & { categories?: CategoryDraft[]; dates?: string[] };
+type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; dates?: string[] };
 
 const minute_fields = ['doorsMinutesBefore', 'durationMinutes', 'saleClosesMinutesBefore'] as const;
 
 const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
-  show.categories.map(({ name, price, capacity, sharesWith = '', seats }) => ({
+  inOwnOrder(show.categories).map(({ name, price, capacity, sharesWith = '', hidden = false, seats }) => ({
     name,
     price: inField(price.toFixed(currency.decimals)),
     capacity: capacity?.toString() ?? null,
     sharesWith,
+    hidden,
     storedName: name,
     isFixed: show.status !== 'draft' || (Boolean(seats) && !sharesWith),
   }));
@@ -78,11 +81,12 @@ const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
 function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): object {
   // What is not a number goes as it was typed, and the server names the field.
   const minutes = minute_fields.map((name) => [name, edits[name]?.trim()] as const).map(([name, text]) => [name, text === '' ? null : /^\d+$/.test(text ?? '') ? Number(text) : text] as const);
-  const categories = edits.categories?.map(({ name, price, capacity, sharesWith, storedName }) => {
+  const categories = edits.categories?.map(({ name, price, capacity, sharesWith, hidden, storedName }) => {
     const isRenamed = storedName !== name && show?.categories.some((each) => each.name === storedName);
-    return { name, price: tidyPrice(price, currency), capacity, sharesWith, formerName: isRenamed ? storedName : undefined };
+    return { name, price: tidyPrice(price, currency), capacity, sharesWith, hidden, formerName: isRenamed ? storedName : undefined };
   });
-  return { ...edits, ...Object.fromEntries(minutes), categories };
+  const pricing = { taxRate: edits.taxRate?.trim(), bookingFee: edits.bookingFee && tidyPrice(edits.bookingFee, currency) };
+  return { ...edits, ...Object.fromEntries(minutes), ...pricing, categories };
 }
 
 export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; onUnsaved?: OnUnsaved }) {
@@ -115,7 +119,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
   const minutes = (name: Name) => field(name, { inputMode: 'numeric' });
   const isShow = kind === 'show';
   const absent: readonly string[] = isShow ? minute_fields : ['startsAt', 'doorsAt', 'endsAt', 'saleClosesAt'];
-  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description' && !absent.includes(name)), ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description' && !absent.includes(name)), ...pricing_fields, ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
 
   return (
     <Form label={t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
@@ -149,6 +153,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
           <option key={zone} value={zone} />
         ))}
       </datalist>
+      <PricingFields show={show} edits={edits} error={error} onChange={(change) => setEdits({ ...edits, ...change })} />
       <CategoryFields categories={categories} error={error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
       {show && show.status !== 'draft' && <p className={css.small}>{t`If you change the title, place or times, ticket holders get a mail with a new PDF.`}</p>}
       <ErrorNotice error={error} fields={shownAtFields} actions={approvalAction(error)} />
