@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Panel } from '@/components/Page';
-import { money } from '@/lib/format';
+import { formatCount, isolated, money } from '@/lib/format';
 import type { Order } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
@@ -14,8 +14,14 @@ const seatStates = () => ({ unpaid: '', valid: '', void: t`No longer valid`, rel
 
 export function OrderSeats({ order }: { order: Order }): ReactNode {
   const currency = useCurrency();
-  const { tickets, showId, total = 0 } = order;
+  const { tickets, showId, total = 0, code, discount, bookingFee, taxRate, tax } = order;
   if (!tickets || !showId) return null;
+  const part = (name: string, amount: number | undefined): ReactNode => (
+    <div className={css.part}>
+      <span>{name}</span>
+      {amount !== undefined && <span>{money(amount, currency)}</span>}
+    </div>
+  );
   return (
     <Panel>
       <div className={css.seats}>
@@ -39,6 +45,9 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
           <strong>{t`Total`}</strong>
           <strong>{money(total, currency)}</strong>
         </div>
+        {bookingFee !== undefined && part(t`Included booking fee`, bookingFee)}
+        {taxRate !== undefined && part(t`Included ${{ rate: formatCount(taxRate) }}% VAT`, tax)}
+        {code !== undefined && part(discount ? t`Saved with code ${{ code: isolated(code) }}` : t`Code ${{ code: isolated(code) }} is applied`, discount)}
       </div>
     </Panel>
   );

@@ -44,6 +44,11 @@ const eventNames = () => ({
   ticket_reinstated: t`Ticket valid again`,
   books_changed: '',
   payment_adopted: t`Payment found at the bank`,
+  seats_moved: t`Seats changed`,
+  message_sent: '',
+  contact_set: '',
+  contact_erased: '',
+  document_issued: '',
 });
 
 const cancellations = () => ({

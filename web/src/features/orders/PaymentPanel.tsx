@@ -1,7 +1,7 @@
 // The part of an open order where money is asked for.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, focusOutcome, Notice, outcomeProps } from '@/components/Notice';
@@ -16,6 +16,7 @@ import { reasonText } from '@/lib/reasons';
 import type { Order } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
 import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
+import type { Billing } from './BillingAddress';
 import type { SandboxToken } from './sandbox';
 import { SandboxCards } from './SandboxCards';
 import type { CardForm } from './stripe';
@@ -24,6 +25,7 @@ import css from './OrderView.module.css';
 import { cardWords } from './sandbox';
 
 const StripeCard = lazy(async () => ({ default: (await patiently(() => import('./StripeCard'))).StripeCard }));
+const BillingAddress = lazy(async () => ({ default: (await patiently(() => import('./BillingAddress'))).BillingAddress }));
 const PendingPayment = lazy(async () => ({ default: (await patiently(() => import('./PendingPayment'))).PendingPayment }));
 
 /** Why the last payment failed: words, and a code for it where there is one. */
@@ -42,9 +44,14 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
 
   const refresh = () => client.invalidateQueries({ queryKey: keys.orders });
   const mutationKey = keys.order(order.id);
-  const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(order, token), onSettled: refresh });
+  // The cache may be a render ahead, when saving the address has just changed the order's version.
+  const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(client.getQueryData<Order>(mutationKey) ?? order, token), onSettled: refresh });
   // Stripe reads the card from its form, which has to stay on the page until then.
   const readCard = useMutation({ mutationFn: (form: CardForm) => form.tokenize(), onSuccess: (token) => pay.mutate(token) });
+  // An invoice never changes, so an address that was typed is saved first, and a refused one stops the payment.
+  const billing = useRef<Billing>(null);
+  const saveAddress = useMutation({ mutationFn: (form: Billing) => form.saveTyped() });
+  const charge = () => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen));
   const cancel = useMutation({ mutationFn: () => cancelOrder(order), onSettled: refresh });
 
   const left_ms = useRemaining(order.expiresAt);
@@ -109,6 +116,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
+      <Suspense fallback={null}>{order.taxRate !== undefined && <BillingAddress ref={billing} order={order} />}</Suspense>
       <div className={css.payForm}>
         <div className={css.payHead}>
           <h2>{title}</h2>
@@ -125,8 +133,8 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
           wide
           className={css.payNow}
           disabled={config.gateway !== 'sandbox' && cardForm === null}
-          busy={readCard.isPending}
-          onClick={() => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen))}
+          busy={saveAddress.isPending || readCard.isPending}
+          onClick={() => (billing.current ? saveAddress.mutate(billing.current, { onSuccess: charge }) : charge())}
         >
           {t`Pay ${{ price: amount }}`}
         </Button>

@@ -17,6 +17,7 @@ export function orderQuery(id: string) {
     queryFn: async ({ signal }) =>
       learned((await send<Order>('GET', `/api/orders/${id}`, { signal, fresh: true, own: true })).data),
     refetchInterval: ({ state }) => refetch_ms(state.data),
+    refetchOnWindowFocus: 'always', // the feed does not tell when the seller moves the buyer to other seats
   });
 }
 
