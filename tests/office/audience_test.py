@@ -27,6 +27,15 @@ class Audience(OfficeShop):
             self.assertEqual((self.found(text), self.found(text, self.ben)), ([order], []), text)
         self.assertEqual(self.found("nobody"), [])
 
+    def test_a_common_name_gives_the_newest_orders_and_is_still_found_in_one_show(self):
+        quiet, busy = self.seller.publish(), self.seller.publish(capacity=60)
+        first = self.sell(quiet, name="Kim Lee")["orderId"]
+        later = [self.sell(busy, name="Kim Lee")["orderId"] for _ in range(60)]
+        found = self.found("lee")
+        self.assertEqual((len(found), found[:49]), (50, later[:10:-1]))
+        rows = self.seller.does("POST", "seller/orders/search", text="lee", showId=quiet)
+        self.assertEqual([row["orderId"] for row in rows], [first])
+
     def test_the_export_names_buyer_and_holder_and_keeps_refunded_sales(self):
         show = self.seller.publish(capacity=2)
         given, refunded = self.ann.book(show, 2)

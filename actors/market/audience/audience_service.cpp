@@ -28,6 +28,7 @@ struct FoundOrders {
   using Item = OrderRow;
   UserId seller;
   std::string text;
+  std::optional<ShowId> show;
 
   [[nodiscard]] ListPlan plan(const Readers& node) const {
     return {node.runtime.lists, "search " + seller.text, AudienceService::found_max,
@@ -36,10 +37,12 @@ struct FoundOrders {
   [[nodiscard]] Answered<std::set<OrderId>> candidates(const Readers& node,
                                                        const ShardScan& scan) const {
     const Journal& journal = node.runtime.journal;
+    ContactSearch search{seller, text, {}, AudienceService::found_max};
+    if (show) search.slot = show->slot();
     std::set<OrderId> ids;
     for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
       if (!scan.covers(shard)) continue;
-      auto found = node.totals.find_contacts(shard, seller, text);
+      auto found = node.totals.find_contacts(shard, search);
       if (!found) return found;
       ids.merge(*found);
     }
@@ -63,6 +66,7 @@ struct FoundOrders {
       const auto order = stored_aggregate<Order>(node.runtime.journal, shard, *each);
       if (!order || !order->state) return failed_with(Failure::unavailable);
       if (!order->state->show || order->state->show->seller != seller) continue;
+      if (show && order->state->show->id != show) continue;
       page.rows.push_back({*each, order->version, *order->state});
       scan.add_entry(raw_key(*each));
     }
@@ -153,10 +157,11 @@ AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
   define_lists<FoundOrders, Addresses, Movements>(queries, *readers_);
 }
 
-void AudienceService::find(UserId seller, std::string text, Callback<Page<OrderRow>> done) const {
+void AudienceService::find(UserId seller, std::string text, std::optional<ShowId> show,
+                           Callback<Page<OrderRow>> done) const {
   if (!all_nodes_read_release_0_4()) return done(Page<OrderRow>{});
-  run_list(queries_, *readers_, audience_query::FoundOrders{std::move(seller), std::move(text)},
-           std::move(done));
+  run_list(queries_, *readers_,
+           audience_query::FoundOrders{std::move(seller), std::move(text), show}, std::move(done));
 }
 
 void AudienceService::addresses_of(std::vector<UserId> users,

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,7 +41,8 @@ class AudienceService {
   AudienceService(RemoteQueries& queries, RunningTotals& totals);
 
   // Orders for the seller's shows, by their contact, a document's number or a gateway's id.
-  void find(UserId seller, std::string text, Callback<Page<OrderRow>> done) const;
+  void find(UserId seller, std::string text, std::optional<ShowId> show,
+            Callback<Page<OrderRow>> done) const;
   // Users without an open account are left out.
   void addresses_of(std::vector<UserId> users, Callback<Page<UserAddress>> done) const;
   // Oldest first.

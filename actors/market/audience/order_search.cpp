@@ -138,7 +138,7 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
 
 Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
                                           std::optional<ShowId> show) {
-  auto indexed = co_await task_of(call.market.audience, &AudienceService::find, seller, text);
+  auto indexed = co_await task_of(call.market.audience, &AudienceService::find, seller, text, show);
   if (!indexed) co_return tl::unexpected{indexed.error()};
   const auto ids = co_await order_search::by_form_of_text(call, seller, text, show);
   if (!ids) co_return tl::unexpected{ids.error()};
@@ -150,10 +150,10 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
         co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
     if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
     if (!order || !order->state->show || order->state->show->seller != seller) continue;
+    if (show && order->state->show->id != show) continue;
     rows.push_back({*id, order->version, *order->state});
     ++added;
   }
-  if (show) std::erase_if(rows, [&](const OrderRow& row) { return row.state.show_id() != show; });
   std::ranges::sort(rows, std::greater{}, [](const OrderRow& row) { return row.state.placed_at; });
   if (rows.size() > AudienceService::found_max) rows.resize(AudienceService::found_max);
   co_return rows;

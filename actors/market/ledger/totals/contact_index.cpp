@@ -55,19 +55,23 @@ void ContactIndex::erase(const OrderId& order) {
     words_.erase({known.mapped().prefix + word, order});
 }
 
-std::set<OrderId> ContactIndex::find(const UserId& seller, std::string_view text) const {
-  const std::string wanted = folded(text);
+std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
+  const std::string wanted = folded(search.text);
   const auto words = contact_words::words_of(wanted);
   if (words.empty()) return {};
   const std::string start =
-      contact_words::prefix_of(seller) +
+      contact_words::prefix_of(search.seller) +
       std::ranges::max(words, {}, [](const std::string& word) { return word.size(); });
   std::set<OrderId> found;
   std::size_t examined = 0;
-  for (auto each = words_.lower_bound({start, OrderId{}});
-       each != words_.end() && each->first.starts_with(start) && examined++ < examined_max; ++each)
-    if (contact_words::has_all_parts(orders_.at(each->second).text, wanted))
-      found.insert(each->second);
+  const auto first = words_.lower_bound({start, OrderId{}});
+  auto each = words_.lower_bound({start + '\xff', OrderId{}});  // no text has this byte
+  while (each != first && found.size() < search.found_max && examined++ < examined_max) {
+    const OrderId& order = (--each)->second;
+    if (order.slot() == search.slot.value_or(order.slot()) &&
+        contact_words::has_all_parts(orders_.at(order).text, wanted))
+      found.insert(order);
+  }
   return found;
 }
 

@@ -4,9 +4,9 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,14 +14,22 @@
 
 namespace usher {
 
+struct ContactSearch {
+  UserId seller;
+  std::string text;
+  std::optional<Slot> slot;  // of the only show that matters
+  std::size_t found_max = 0;
+};
+
 class ContactIndex {
  public:
   static constexpr std::size_t examined_max = 2'000;  // by one search
 
   void set(const OrderId& order, const UserId& seller, const Contact& contact);
   void erase(const OrderId& order);
-  // Those that contain every word of the text, and have a word that begins like its longest.
-  [[nodiscard]] std::set<OrderId> find(const UserId& seller, std::string_view text) const;
+  // Those that contain every word of the text, and have a word that begins like its longest. Of too
+  // many with one word, the newest are found.
+  [[nodiscard]] std::set<OrderId> find(const ContactSearch& search) const;
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 
  private:

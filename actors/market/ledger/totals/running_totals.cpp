@@ -144,10 +144,9 @@ Answered<ShowSales> RunningTotals::sales_of(const ShowId& show) {
       [&](const Followed& followed) { return followed.totals.sales_of(show, counts_tests_); });
 }
 
-Answered<std::set<OrderId>> RunningTotals::find_contacts(ShardNumber shard, const UserId& seller,
-                                                         const std::string& text) {
-  return read(shard,
-              [&](const Followed& followed) { return followed.contacts.find(seller, text); });
+Answered<std::set<OrderId>> RunningTotals::find_contacts(ShardNumber shard,
+                                                         const ContactSearch& search) {
+  return read(shard, [&](const Followed& followed) { return followed.contacts.find(search); });
 }
 
 std::size_t RunningTotals::bytes() {

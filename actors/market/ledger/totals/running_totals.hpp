@@ -37,8 +37,8 @@ class RunningTotals {
   [[nodiscard]] Answered<std::vector<OrderId>> unopened_orders(ShardNumber shard,
                                                                std::size_t limit);
   [[nodiscard]] Answered<ShowSales> sales_of(const ShowId& show);
-  [[nodiscard]] Answered<std::set<OrderId>> find_contacts(ShardNumber shard, const UserId& seller,
-                                                          const std::string& text);
+  [[nodiscard]] Answered<std::set<OrderId>> find_contacts(ShardNumber shard,
+                                                          const ContactSearch& search);
   [[nodiscard]] std::size_t bytes();  // an estimate; does not wait for a read
 
  private:
