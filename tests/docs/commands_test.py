@@ -73,6 +73,7 @@ def scenarios():
     node = f"{run} --listen 127.0.0.1:3000 &\nready http://127.0.0.1:3000\n"
     yield "README, one node", node + purchase
     for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
+                 "codes.md", "box-office.md", "invoices.md", "audience.md",
                  "productions.md"]:
         yield page, node + examples("shows.md") + examples(page)
     yield "archive.md", examples("archive.md")
