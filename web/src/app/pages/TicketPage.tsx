@@ -11,6 +11,7 @@ import type { TicketState } from '@/features/tickets/useTicketState';
 import { useAnnounced } from '@/lib/announce';
 import { money } from '@/lib/format';
 import { intentFor, settle } from '@/lib/intent';
+import { Redirect } from '@/lib/router';
 import type { Order, Ticket } from '@/lib/schema';
 import { useIsOurs, useSeller } from '@/lib/seller';
 import { useCurrency, useCurrentUser } from '@/lib/session';
@@ -18,9 +19,11 @@ import css from './pages.module.css';
 
 export function TicketPage({ id }: { id: string }) {
   const buy = useBuyTicket();
-  const title = useQuery(ticketQuery(id)).data?.title;
+  const shown = useQuery(ticketQuery(id)).data;
+  // A show's free seat still has its last order's price. Only the show knows what it costs now.
+  if (shown?.showId && !shown.orderId && !shown.status) return <Redirect to={`/shows/${shown.showId}`} />;
   return (
-    <Page title={title ?? t`Ticket`}>
+    <Page title={shown?.title ?? t`Ticket`}>
       <TicketDetails
         id={id}
         action={(ticket) => <BuyButton ticket={ticket} buy={buy} />}

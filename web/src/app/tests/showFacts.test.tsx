@@ -116,3 +116,11 @@ test.each([
   await screen.findByText(/^Listed for/);
   expect(screen.queryAllByText('Only its seller honours this ticket')).toHaveLength(notices);
 });
+
+test('a show’s seat that is free again leads to the show, and is not offered at its last order’s price', async () => {
+  const show = addShow(server);
+  openPage(`/tickets/${server.addTicket({ showId: show.id, price: 7.77 }).id}`, server);
+  await button('One more: Floor');
+  expect(window.location.pathname).toBe(`/shows/${show.id}`);
+  expect(screen.queryByText(/7\.77/)).toBeNull();
+});
