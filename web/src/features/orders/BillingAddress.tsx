@@ -1,12 +1,13 @@
 // The buyer's address for the invoice of an unpaid order.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, type Ref, useId, useImperativeHandle, useState } from 'react';
+import { type ReactNode, type Ref, useImperativeHandle, useState } from 'react';
 import { Button } from '@/components/Button';
 import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { TextArea } from '@/components/TextArea';
 import { command } from '@/lib/api';
 import { newKey } from '@/lib/intent';
 import { keys } from '@/lib/keys';
@@ -24,7 +25,6 @@ type Address = Record<(typeof field_names)[number], string>;
 
 export function BillingAddress({ order, ref }: { order: Order; ref: Ref<Billing> }): ReactNode {
   const client = useQueryClient();
-  const id = useId();
   const sale = useSale(order);
   const [typed, setTyped] = useState<Address>();
   const [isToggledOpen, setOpen] = useState<boolean>();
@@ -48,26 +48,13 @@ export function BillingAddress({ order, ref }: { order: Order; ref: Ref<Billing>
     setTyped(shown);
     save.mutate(shown);
   };
-  const addressErrors = fieldErrors(save.error, 'address');
   return (
     <details className={css.billing} open={isToggledOpen ?? Boolean(name || address || taxId)} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{t`Billing address (optional)`}</summary>
       <Form label={t`Billing address (optional)`} error={save.error} onSubmit={submit}>
         <p className="soft">{t`It is saved when you pay. The invoice cannot be changed afterwards.`}</p>
         <Field label={t`Name or company`} autoComplete="billing name" dir="auto" value={name} errors={fieldErrors(save.error, 'name')} onChange={(event) => change({ name: event.target.value })} />
-        <div className={controls.field}>
-          <label className={controls.label} htmlFor={id}>
-            {t`Address`}
-          </label>
-          <textarea id={id} className={controls.input} rows={3} dir="auto" value={address} aria-invalid={addressErrors.length > 0} aria-describedby={`${id}-error`} onChange={(event) => change({ address: event.target.value })} />
-          <div id={`${id}-error`}>
-            {addressErrors.map((message) => (
-              <p className={controls.error} key={message}>
-                {message}
-              </p>
-            ))}
-          </div>
-        </div>
+        <TextArea label={t`Address`} value={address} errors={fieldErrors(save.error, 'address')} onChange={(event) => change({ address: event.target.value })} />
         <Field label={t`Tax number`} autoComplete="off" value={taxId} errors={fieldErrors(save.error, 'taxId')} onChange={(event) => change({ taxId: event.target.value })} />
         <ErrorNotice error={save.error} fields={[...field_names]} />
         <div className={controls.actions}>

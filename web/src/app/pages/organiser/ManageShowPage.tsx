@@ -20,7 +20,7 @@ import { SignedIn } from '../SignedIn';
 import { AsOwner, Permitted } from './Permitted';
 
 function Links({ show: { id, status, userId } }: { show: Show }) {
-  const { id: sellerId, organisation, role, may } = useSeller();
+  const { id: sellerId, organisation, may } = useSeller();
   const isOurs = sellerId === userId;
   const isRunning = isOurs && status !== 'draft' && status !== 'cancelled';
   const isAtDoor = isRunning && may('admit');
@@ -28,7 +28,7 @@ function Links({ show: { id, status, userId } }: { show: Show }) {
     <>
       <Link to={`/shows/${id}`}>{t`View as a buyer`}</Link>
       {isAtDoor && <a href={`/door?${new URLSearchParams({ show: id, ...(organisation ? { organisation } : {}) })}`}>{t`Check in at the door`}</a>}
-      {isRunning && ['owner', 'manager', 'box_office'].includes(role) && <Link to={`/box-office?show=${id}`}>{t`Sell at the box office`}</Link>}
+      {isRunning && may('counter') && <Link to={`/box-office?show=${id}`}>{t`Sell at the box office`}</Link>}
       {isOurs && status !== 'draft' && may('sales') && <Link to={`/audience?show=${id}`}>{t`See the audience`}</Link>}
       {isOurs && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage codes`}</Link>}
     </>
