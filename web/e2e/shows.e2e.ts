@@ -1,13 +1,11 @@
 // Selling a show, in Chromium. SHOTS=1 saves pictures in screenshots/.
-import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Pass } from '../src/lib/schema';
 import type { Client } from './support/client';
 import { withNode } from './support/house';
 import { inspect } from './support/inspect';
-import { repository } from './support/node';
+import { samplePlan } from './support/samplePlan';
 
 const house = withNode();
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme: 'dark' } as const;
@@ -18,18 +16,6 @@ const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getBy
 
 async function fill(page: Page, values: Record<string, string>) {
   for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
-}
-
-/** pretix's sample if it is there, or else a generated plan with as many seats. */
-function seatingPlan(): Buffer {
-  const sample = resolve(repository, process.env.USHER_SAMPLES ?? '../shared/samples', 'seating-plan.json');
-  if (existsSync(sample)) return readFileSync(sample);
-  console.info('The sample seating plan is absent: using a generated one.');
-  const rows = Array.from({ length: 35 }, (_, row) => ({
-    row_number: row + 1,
-    seats: Array.from({ length: row < 7 ? 31 : 30 }, (__, i) => ({ seat_number: `${row + 1}-${i + 1}`, category: 'Stalls', position: { x: 30 * (i < 13 ? i : i + 1), y: 30 * row } })),
-  }));
-  return Buffer.from(JSON.stringify({ zones: [{ name: 'Floor', rows }] }));
 }
 
 async function publish(seller: Client, fields: object, csv?: string): Promise<string> {
@@ -47,7 +33,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await seller.goto('/shows/new');
   await fill(page, { Title: 'Spring Concert', Venue: 'Town Hall', Start: details.startsAt, 'Time zone': 'Europe/Berlin' });
   await press(page, 'Create draft');
-  await page.getByLabel('CSV file').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: seatingPlan() });
+  await page.getByLabel('CSV file').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: samplePlan() });
   await sees(page, '1,057 seats in 35 rows');
   for (const price of await page.getByLabel(/^Price of/).all()) await price.fill('25');
   await inspect(page, 'shows-preview');

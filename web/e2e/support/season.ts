@@ -1,4 +1,4 @@
-// The steps of a first production, for the story and for the guide's pictures.
+// The steps of a theatre's season, for the story and for the guides' pictures.
 import type { Page } from 'playwright-core';
 
 export const press = (page: Page, name: string): Promise<void> => page.getByRole('main').getByRole('button', { name, exact: true }).click();
@@ -39,4 +39,16 @@ export async function chooseSeats(page: Page, ...numbers: number[]): Promise<voi
   const seats = page.getByRole('list', { name: 'Seats' });
   if (!(await seats.isVisible())) await page.getByText('Choose from a list of seats').click();
   for (const number of numbers) await seats.getByRole('checkbox').nth(number - 1).check();
+}
+
+export async function enterInvoiceDetails(page: Page): Promise<void> {
+  await fill(page, { 'Legal name': 'Town Theatre Ltd', 'Postal address': '1 Market Square\n53111 Bonn', 'Tax number': 'DE123456789', 'Number prefix': 'TT-', 'Time zone': 'Europe/Berlin' });
+  await press(page, 'Save the invoice details');
+  await sees(page, 'The invoice details are saved.');
+}
+
+/** Chooses the option of "Show and date" that has this text. */
+export async function chooseShow(page: Page, text: string): Promise<void> {
+  const select = page.getByLabel('Show and date');
+  await select.selectOption(await select.locator('option', { hasText: text }).getAttribute('value'));
 }
