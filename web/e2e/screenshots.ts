@@ -2,30 +2,28 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { everyPage, type Tour } from './support/everyPage';
 import { withNode } from './support/house';
-import { chooseSeats, enterTwelveNights, importPlan, press, sees } from './support/season';
 
 const folder = 'screenshots';
 const sizes = { phone: { width: 360, height: 780 }, desktop: { width: 1280, height: 1000 } };
 const themes = ['light', 'dark'] as const;
 const only = process.env.SHOTS?.split(','); // names, to look at a few only
 const forReadme = process.env.SHOTS === 'readme'; // replaces the two pictures in docs/images
-const forGuide = process.env.SHOTS === 'guide'; // replaces those of docs/first-production.md
 
 mkdirSync(folder, { recursive: true });
 const house = withNode('--order-ttl', '15m');
 const hasty = withNode('--order-ttl', '2s');
 
-test.skipIf(forReadme || forGuide)('pictures of every page', async () => {
+test.skipIf(forReadme)('pictures of every page', async () => {
   const tour = await everyPage(house);
   const places = tour.places.filter(({ name }) => only?.includes(name) ?? true);
   await picture(tour.visitors, places.map((place) => [place.name, () => shown(tour, place)]));
 });
 
-test.skipIf(forReadme || forGuide)('pictures of what passes soon', async () => {
+test.skipIf(forReadme)('pictures of what passes soon', async () => {
   const stranger = await hasty.visitor();
   const [ada, client] = await hasty.signedIn('ada');
   const shots: [string, () => Promise<Page>][] = [
@@ -77,35 +75,6 @@ test.runIf(forReadme)('the pictures of the README', async () => {
   await buyer.goto('/wallet');
   await code.waitFor();
   await page.screenshot({ path: '../docs/images/ticket.png' });
-});
-
-test.runIf(forGuide)('the pictures of the guide to a first production', async () => {
-  const [seller] = await house.signedIn('seller', { viewport: { width: 1000, height: 1400 } });
-  const { page } = seller;
-  const keep = async (name: string, first: Locator, last: Locator): Promise<void> => {
-    await page.mouse.move(0, 0);
-    await page.evaluate(() => scrollTo(0, 0));
-    const [top, bottom] = [await first.boundingBox(), await last.boundingBox()];
-    if (!top || !bottom) throw new Error(`${name} is not on the page`);
-    await page.screenshot({ path: `../docs/images/${name}.png`, fullPage: true, clip: { x: 0, y: top.y - 16, width: 1000, height: bottom.y + bottom.height - top.y + 26 } });
-  };
-  await seller.goto('/productions/new');
-  await enterTwelveNights(page);
-  await keep('production-dates', page.getByRole('group', { name: 'A series of dates' }), page.getByLabel(/^Date 12/));
-  await press(page, 'Create draft');
-  await importPlan(page);
-  await chooseSeats(page, 12);
-  await press(page, 'Set the kind');
-  await sees(page, /\(Wheelchair place\)/);
-  await chooseSeats(page, 5, 6, 7, 8);
-  await press(page, 'Hold the seats');
-  await sees(page, '4 seats are held.');
-  await page.getByText('Choose from a list of seats').click();
-  await page.setViewportSize({ width: 1000, height: 540 }); // the map's height follows the window's
-  await keep('production-seats', page.getByRole('heading', { name: 'Held and marked seats' }), page.getByRole('button', { name: 'Zoom in' }));
-  await press(page, 'Publish all dates');
-  await sees(page, 'Dates on sale: 12 of 12');
-  await keep('production-on-sale', page.getByRole('heading', { level: 1 }), page.getByRole('region', { name: 'Dates', exact: true }));
 });
 
 async function shown(tour: Tour, place: Tour['places'][number]): Promise<Page> {
