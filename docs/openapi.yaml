@@ -5741,7 +5741,7 @@ components:
         - `not_found`: The resource does not exist.
         - `ticket_withdrawn`: The ticket is no longer for sale.
         - `ticket_in_show`: The ticket belongs to a show and is sold through it.
-        - `ticket_void`: The ticket is not valid: it was refunded, cancelled or never paid.
+        - `ticket_void`: The ticket is not valid: it was refunded, cancelled, moved to another seat or never paid.
         - `ticket_used`: The ticket has already been used.
         - `code_replaced`: This code is void: the ticket was transferred, sold again or given a new code.
         - `wrong_door`: The ticket is for another seller or show.
@@ -6860,7 +6860,7 @@ components:
       required: [month, count, sales, fees, refunds, disputes, owed, covered, net, paid, closing]
       properties:
         month: {$ref: '#/components/schemas/Month'}
-        count: {type: integer, description: Orders that were paid.}
+        count: {type: integer, description: "Orders that were paid, also at the box office."}
         sales: {type: number}
         fees: {type: number}
         refunds: {type: number}
@@ -6869,7 +6869,7 @@ components:
         covered: {type: number, description: "Received from resales to cover chargebacks, less what was withheld for that purpose."}
         net: {type: number}
         paid: {type: number, description: "Transfers, less their reversals."}
-        boxOffice: {type: number, description: 'What the box office took, less its refunds. The seller has this money, so it is not part of `net`.'}
+        boxOffice: {type: number, description: 'What the box office took, less its refunds and what it still owes. The seller has this money, so it is not part of `net`.'}
         closing: {$ref: '#/components/schemas/PayeeBalance', description: The balance at the end of the month.}
     Statements:
       type: object

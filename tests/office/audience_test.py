@@ -1,8 +1,11 @@
 """The search for orders, the export, and messages to holders."""
+import re
 import types
 import unittest
 
+from mail_server import text_in
 from office_shop import OfficeShop, picked
+from program import eventually
 
 MESSAGE = {"subject": "Parking", "text": "The car park is <closed>.\nCome by tram."}
 
@@ -22,10 +25,20 @@ class Audience(OfficeShop):
         cash = self.sell(show, name="Zoë Müller", email="zoe@example.com")["orderId"]
         cases = {"zoe muller": cash, "Mül": cash, "ZOE@example.com": cash, self.ann.email: online,
                  online: online, ticket["id"]: online, ticket["code"]: online,
-                 ticket["reference"]: online, invoice["number"]: online}
+                 ticket["reference"]: online, ticket["reference"].replace("-", "").lower(): online,
+                 invoice["number"]: online}
         for text, order in cases.items():
             self.assertEqual((self.found(text), self.found(text, self.ben)), ([order], []), text)
         self.assertEqual(self.found("nobody"), [])
+
+    def test_a_printed_reference_finds_the_cash_sale_of_a_cancelled_show(self):
+        show = self.seller.publish()
+        order = self.sell(show)["orderId"]
+        printed = text_in(self.pdf(f"/api/orders/{order}/tickets.pdf"))
+        [reference] = re.findall(r"\b[A-Z2-9]{4}-[A-Z2-9]{4}\b", printed)
+        self.seller.does("POST", f"shows/{show}/cancel")
+        eventually("the debt", lambda: self.seller.does("GET", "box-office/owed"))
+        self.assertEqual(self.found(reference), [order])
 
     def test_a_common_name_gives_the_newest_orders_and_is_still_found_in_one_show(self):
         quiet, busy = self.seller.publish(), self.seller.publish(capacity=60)

@@ -132,6 +132,19 @@ class BoxOffice(OfficeShop):
         self.seller.refund({"id": seats[2], "orderId": first["orderId"]})
         self.assertEqual(self.ann.refunded(first), 20)
 
+    def test_the_holder_of_a_closed_account_keeps_the_seat_and_the_code(self):
+        show, seats = self.seated_show()
+        first, second = self.ann.pay(self.ann.does("POST", "orders", ticketIds=seats[:2]))
+        gift = self.ann.transfer(second, self.ben)
+        self.ben.close_account()
+        move = f"orders/{first['orderId']}/move"
+        self.assertEqual(self.seller.tries("POST", move, moves=[{"from": seats[1], "to": seats[3]}]),
+                         "409 seat_not_movable")
+        self.assertEqual(self.seller.scan(gift), "201")
+        for old, new in ((0, 2), (2, 3)):
+            self.seller.does("POST", move, moves=[{"from": seats[old], "to": seats[new]}])
+        self.assertEqual(self.operator.does("GET", "admin/ledger/stranded"), [])
+
 
 if __name__ == "__main__":
     unittest.main()

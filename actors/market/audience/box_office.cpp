@@ -1,7 +1,9 @@
 #include "actors/market/audience/box_office.hpp"
 
+#include <set>
 #include <utility>
 
+#include "actors/market/audience/order_search.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -31,6 +33,26 @@ Task<std::monostate> replace_codes(Invocation call, OrderId id, Seen<Order> orde
   co_return std::monostate{};
 }
 
+// A closed account could not get its new ticket. One that closes after this look has a claim.
+Task<std::monostate> check_holders(Invocation call, OrderId id, UserId buyer,
+                                   std::vector<WantedMove> moves) {
+  std::set<UserId> holders;
+  for (const WantedMove& move : moves) {
+    const auto ticket =
+        co_await task_of(call.market.tickets, &TicketService::get, move.from, call.deadline());
+    if (!ticket && !is(ticket.error(), Rejection::not_found))
+      co_return tl::unexpected{ticket.error()};
+    const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
+    if (sale && sale->order == id) holders.insert(sale->holder.value_or(buyer));
+  }
+  holders.erase(guest_of(id));
+  const auto open = co_await addresses_of(call, holders);
+  if (!open) co_return tl::unexpected{open.error()};
+  if (open->size() == holders.size()) co_return std::monostate{};
+  co_return rejected_as(Rejection::seat_not_movable,
+                        "The holder's account is closed, so a new ticket could not be delivered");
+}
+
 }  // namespace
 }  // namespace box_office
 
@@ -39,6 +61,9 @@ Task<Seen<Order>> move_buyer(Invocation call, OrderId id, std::vector<WantedMove
   if (!sale) co_return tl::unexpected{sale.error()};
   const auto allowed = co_await authorise(call, Action::sell_at_counter, sale->first_seller());
   if (!allowed) co_return tl::unexpected{allowed.error()};
+  const auto reachable =
+      co_await box_office::check_holders(call, id, sale->order.state->buyer, moves);
+  if (!reachable) co_return tl::unexpected{reachable.error()};
   const Allocator::Command move =
       Allocator::Move{id, std::move(moves), box_office::new_code(call, id)};
   const auto moved = co_await task_of(call.market.allocation, &AllocationService::allocate,

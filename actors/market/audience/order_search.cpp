@@ -76,7 +76,7 @@ Task<Ids> by_ticket(Invocation call, TicketId id) {
   co_return ids;
 }
 
-// The earliest first.
+// The earliest first. Cancelled ones count, because their buyers come for their money.
 Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
   std::multimap<TimeMs, ShowId> by_start;
   PageRequest wanted{rows_per_page, {}, seller.text};
@@ -84,7 +84,7 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
     const auto page = co_await task_of(call.market.shows, &ShowService::shows_of, seller, wanted);
     if (!page) co_return tl::unexpected{page.error()};
     for (const ShowRow& row : page->rows)
-      if (row.state.is_listed() && call.market.now() < row.state.details.occasion().end())
+      if (row.state.was_published && call.market.now() < row.state.details.occasion().end())
         by_start.emplace(row.state.details.starts_at, row.id);
     wanted.after = page->next;
   } while (wanted.after);
@@ -93,8 +93,20 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
   co_return shows;
 }
 
-// Such as "K7Q2-M9XD". A name such as "Anna-Lena" has this form too, and only costs the time.
-bool is_door_reference(const std::string& text) { return text.size() == 9 && text[4] == '-'; }
+// Such as "K7Q2-M9XD", or empty. Many names have this form too, at least without the dash, so that
+// is added only if the text has found nothing else.
+std::string door_reference_in(std::string text, bool is_unknown) {
+  if (is_unknown && text.size() == 8) text.insert(4, 1, '-');
+  return text.size() == 9 && text[4] == '-' ? text : std::string{};
+}
+
+// As it was printed, also if the show has been cancelled since.
+std::string printed_reference(const TicketKeys::State& keys, const TicketRow& row) {
+  if (!row.state.called_off) return door_reference(keys, row.id, row.state);
+  Ticket::State before = row.state;
+  before.called_off = {};
+  return door_reference(keys, row.id, before);
+}
 
 Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
                             std::optional<ShowId> only) {
@@ -108,8 +120,7 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
   std::size_t examined = 0;
   const std::string wanted = folded(text);
   const TicketVisit look = [&](const TicketRow& row) {
-    if (folded(door_reference(*keys->state, row.id, row.state)) == wanted)
-      ids.insert(row.state.sale()->order);
+    if (folded(printed_reference(*keys->state, row)) == wanted) ids.insert(row.state.sale()->order);
     return ids.empty() && ++examined < reference_tickets_max;
   };
   for (const ShowId& show : *shows) {
@@ -121,7 +132,7 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
 }
 
 Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
-                          std::optional<ShowId> show) {
+                          std::optional<ShowId> show, bool is_unknown) {
   if (const auto code = TicketCode::parse(text)) co_return co_await by_ticket(call, code->ticket);
   if (const auto id = TicketId::parse(text)) {
     auto ids = co_await by_ticket(call, *id);
@@ -129,7 +140,8 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
     co_return ids;
   }
   if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
-  if (is_door_reference(text)) co_return co_await by_door_reference(call, seller, text, show);
+  const std::string reference = door_reference_in(text, is_unknown);
+  if (!reference.empty()) co_return co_await by_door_reference(call, seller, reference, show);
   co_return Ids{};
 }
 
@@ -140,7 +152,8 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
                                           std::optional<ShowId> show) {
   auto indexed = co_await task_of(call.market.audience, &AudienceService::find, seller, text, show);
   if (!indexed) co_return tl::unexpected{indexed.error()};
-  const auto ids = co_await order_search::by_form_of_text(call, seller, text, show);
+  const auto ids =
+      co_await order_search::by_form_of_text(call, seller, text, show, indexed->rows.empty());
   if (!ids) co_return tl::unexpected{ids.error()};
   std::vector<OrderRow> rows = std::move(indexed->rows);
   std::size_t added = 0;

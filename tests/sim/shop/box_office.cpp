@@ -68,6 +68,7 @@ Story move_seat(Shop& shop, Sale& sale) {
   const TicketId from = line.ticket;
   const TicketId to = ticket_at(sale.show->id, shop.dice.below(seat_count));
   if (has_had(sale, to)) co_return Done{};
+  const bool was_closed = shop.closed_accounts.contains(line.seat->holder);
   const std::vector<WantedMove> moves(1, WantedMove{from, to});
   const auto moved = co_await shop.client.call(sale.show->seller, move_buyer, sale.id, moves);
   const auto order = co_await shop.client.call(the_operator, request::read_order, sale.id);
@@ -77,8 +78,8 @@ Story move_seat(Shop& shop, Sale& sale) {
   shop.expect(has_moved || !moved, "moves", "an acknowledged move is lost" + story);
   if (!has_moved) co_return Done{};
   Seat& seat = *line.seat;
-  shop.expect(!line.resale && !line.has_ended && !seat.is_used, "moves",
-              "a resold, void or used ticket was moved" + story);
+  shop.expect(!line.resale && !line.has_ended && !seat.is_used && !was_closed, "moves",
+              "a resold, void, used or unreachable ticket was moved" + story);
   const Ticket::Command check_in =
       Ticket::CheckIn{{sale.payee}, seat.codes.back(), {shop.new_id<ScanId>()}};
   const auto scanned =

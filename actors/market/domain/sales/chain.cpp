@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
@@ -71,10 +72,9 @@ std::string_view why_not_moved(const OrderId& id, const Order::State& order,
   if (ticket.admission) return "has been used. Undo its check-in first";
   if (ticket.resale) return "is offered for resale. Its holder must withdraw the offer first";
   if (restriction_of(order, ticket_id)) return "is being refunded, or its payment is disputed";
-  const auto& books = order.captured_payment()->books;
-  if (books && books->handbacks &&
-      std::ranges::count(*books->handbacks, ticket_id, &Handback::ticket) > 0)
-    return "has come back to an account that may be closed";
+  const auto stranded = stranded_tickets(order);
+  if (std::ranges::count(stranded, ticket_id, &Handback::ticket) > 0)
+    return "belongs to a closed account";
   return {};
 }
 

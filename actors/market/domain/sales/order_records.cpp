@@ -56,6 +56,10 @@ void apply_record(Order::State& order, const Order::SeatsMoved& event) {
     for (OrderedSeat& seat : order.show->seats)
       if (seat.ticket == move.from) seat = move.to;
     if (order.ticket.id == move.from) order.ticket.id = move.to.ticket;
+    for (Order::Payment& payment : order.payments)
+      if (payment.books && payment.books->handbacks)
+        for (Handback& each : *payment.books->handbacks)
+          if (each.ticket == move.from) each.ticket = move.to.ticket;
   }
 }
 

@@ -52,7 +52,10 @@ Answered<void> ClearingBatch::move_seats(const Allocator::Move& wanted) {
   }
   for (std::size_t i = 0; i < moves.size(); ++i)
     exchange(wanted.order, moves[i], picks[i], wanted.code);
-  stage(wanted.order, Order::MoveSeats{std::move(moves)});
+  stage(wanted.order, Order::MoveSeats{moves});
+  for (const SeatMove& move : moves)
+    if (!order_of_guest(move.holder))
+      stage(wanted.order, Order::NoteHandback{move.to.ticket, move.holder});
   return {};
 }
 
