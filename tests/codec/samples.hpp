@@ -76,6 +76,11 @@ inline const OrderedShow sample_seats{*ShowId::parse("65a1b2c3beef000000000000")
                                       {{sample_ticket, Money{9}, "Child", "Stalls", "A", "7", 300}},
                                       6,
                                       true};
+inline const SeatMove sample_move{
+    sample_ticket, {sample_ticket, Money{1'070}, "Stalls", "Left", "A", "1", 9}, sample_buyer};
+inline const Contact sample_contact{"Zoë", "Bonn", "DE2", "zoe@example.com"};
+inline const Document sample_document{
+    sample_order, 1, {{1, "Fête", {-1'070}, {{1}, {2}, {-70}}}}, 7'000};
 inline const PayoutAccount sample_payout{PaymentMode::test, "acct_1", true};
 
 inline Samples<Ticket> samples(const Ticket*) {
@@ -130,6 +135,11 @@ inline Samples<Order> samples(const Order*) {
       {"order_books_changed", Order::BooksChanged{sample_buyer, sample_payment, sample_books}},
       {"order_payment_adopted", Order::PaymentAdopted{sample_buyer, sample_payment, sample_terms,
                                                       sample_books, "pi_1", sample_time}},
+      {"order_seats_moved", Order::SeatsMoved{sample_buyer, {sample_move}}},
+      {"order_message_sent", Order::MessageSent{sample_buyer, {2, {"c"}}}},
+      {"order_contact_set", Order::ContactSet{sample_buyer, sample_seller, sample_contact}},
+      {"order_contact_erased", Order::ContactErased{sample_buyer}},
+      {"order_document_issued", Order::DocumentIssued{sample_buyer, sample_document}},
   };
 }
 
@@ -353,6 +363,10 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_instruct", Order::Instruct{Order::Instruction::release}},
       {"order_adopt_payment",
        Order::AdoptPayment{sample_payment, sample_terms, sample_books, "pi_1", "ch_1"}},
+      {"order_move_seats", Order::MoveSeats{{sample_move}}},
+      {"order_send_message", Order::SendMessage{{2, {"c"}}}},
+      {"order_set_contact", Order::SetContact{sample_contact}},
+      {"order_note_document", Order::NoteDocument{sample_document}},
   };
 }
 

@@ -8,7 +8,7 @@ if(USHER_ASAN)
   set(input_seconds 10)
 endif()
 # Parsers of text also get inputs as large as a request body.
-set(with_large_inputs config cookie_jwt ids_cursors json_body seats subscriptions)
+set(with_large_inputs config cookie_jwt ids_cursors json_body office_forms seats subscriptions)
 
 # fuzzed_sources(FOLDER PATTERN...): instruments each PATTERN.cpp, wherever it is below FOLDER.
 function(fuzzed_sources folder)
@@ -32,7 +32,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain handbacks ledger mail money permission order* position purchase
-                 production rejection seat_marks show show_merge ticket*)
+                 billing pricing production rejection seat_marks show show_merge ticket* voucher)
   fuzzed_sources(actors/market *codec currency_scale local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
@@ -41,8 +41,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
-  fuzzed_sources(http/requests auth cross_origin email idempotency order_request origin
-                 refund_request shows/* subscriptions validation)
+  fuzzed_sources(http/requests auth cross_origin email idempotency office_forms order_request
+                 origin refund_request shows/* subscriptions validation)
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional json_views problem sale_view)
   target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined

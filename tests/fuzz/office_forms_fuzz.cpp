@@ -1,0 +1,61 @@
+// The forms of codes, the box office, invoices and messages: any bytes give a readable error, or
+// values within their limits.
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+
+#include "base/text.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/office_forms.hpp"
+
+namespace {
+
+using namespace usher;
+using namespace usher::http;
+
+void demand(bool condition) {
+  if (!condition) std::abort();
+}
+
+void check_text(const std::string& text, std::size_t length_max) {
+  demand(is_utf8(text) && count_code_points(text) <= length_max &&
+         text.find('\r') == std::string::npos);
+}
+
+template <class T>
+bool is_valid(const Validated<T>& read) {
+  if (read) return true;
+  demand(!read.error().empty());
+  for (const auto& complaint : read.error()) demand(is_utf8(complaint.message));
+  return false;
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string bytes{reinterpret_cast<const char*>(data), size};
+  if (const auto code = read_code_form(bytes, nullptr, {}); is_valid(code)) {
+    const Discount& off = code->terms.discount;
+    check_text(code->text, code_length_max);
+    demand(off.percent <= 100 && off.amount >= Money{} &&
+           (off.percent == 0 || off.amount == Money{}));
+  }
+  if (const auto sale = read_counter_sale(bytes); is_valid(sale)) {
+    check_text(sale->contact.address, postal_address_length_max);
+    demand(sale->contact.email.find('\n') == std::string::npos);
+    demand(read_contact(bytes) == sale->contact);
+  }
+  if (const auto moves = read_moves(bytes); is_valid(moves))
+    demand(!moves->empty() && moves->size() <= Order::tickets_max);
+  if (const auto details = read_invoice_details(bytes, {{}, "", "", "UTC"}); is_valid(details)) {
+    check_text(details->prefix, invoice_prefix_length_max);
+    check_text(details->note, invoice_note_length_max);
+  }
+  if (const auto message = read_message(bytes); is_valid(message)) {
+    check_text(message->text, ShowMessage::text_length_max);
+    demand(message->subject.find('\n') == std::string::npos);
+  }
+  if (const auto search = read_order_search(bytes); is_valid(search))
+    check_text(search->text, OrderSearch::length_max);
+  return 0;
+}
