@@ -108,8 +108,10 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
       const Ticket::State& state = *ticket->state;
       about.title = shortened(state.listing.title);
       const auto& currency = context.options.currency();
-      about.description = price_text(state.listing.price, currency) + ' ' +
-                          upper(std::string{currency.code}) + ". " + state_of(state);
+      // A free seat still has the price of its last order, which may have had a discount.
+      if (!state.listing.show || !state.is_unsold())
+        about.description = price_text(state.listing.price, currency) + ' ' +
+                            upper(std::string{currency.code}) + ". " + state_of(state);
     }
   }
   co_return head(context, about, request);

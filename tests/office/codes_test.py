@@ -2,7 +2,7 @@
 import unittest
 
 from office_shop import OfficeShop, picked, together
-from person import SHOW, floor, outcome, places
+from person import SHOW, Person, floor, outcome, places
 from program import eventually
 
 HIDDEN = {"name": "Members", "price": 5, "capacity": 10, "hidden": True}
@@ -33,6 +33,22 @@ class Codes(CodeShop):
         for line, refunded in zip(order["tickets"], (0, 10)):
             self.seller.refund(tickets[line["id"]])
             self.assertEqual(self.ann.refunded(tickets[line["id"]]), refunded)
+
+    def test_the_link_preview_of_a_free_seat_has_no_discounted_price(self):
+        page = self.program.folder / "page"
+        page.mkdir()
+        (page / "index.html").write_text("<html><head><!--head--><!--/head--></head></html>")
+        node = self.enterContext(self.program.serve("paged", self.settings, "--web", str(page)))
+        self.seller, buyer = Person(node), Person(node)
+        self.code(percentOff=50)
+        order = self.order(buyer, self.seller.publish()).json
+
+        def preview():
+            return node.get(f"/tickets/{order['ticket']['id']}", {"Accept": "text/html"}).text
+
+        self.assertIn("10 USD", preview())
+        buyer.cancel(order)
+        eventually("the release", lambda: "10 USD" not in preview())
 
     def test_a_hidden_category_needs_its_code(self):
         show = self.seller.publish(categories=[HIDDEN, *floor()])
