@@ -289,11 +289,11 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   const list = region(owner.page, 'Documents of the period');
   await expect.poll(() => list.getByRole('link').allTextContents()).toEqual([1, 2, 3, 4, 5, 6].map((number) => `TT-00000${number}`));
   const documents = (await cellsOf(list)).slice(1);
-  const numberOf = (total: number): string => documents.find((cells) => cells.at(-1) === euros(total))?.[0] ?? 'none';
+  const numberOf = (total: number): string => documents.find((cells) => cells[1] === euros(total))?.[0] ?? 'none';
   const invoice = (total: number, buyer = ''): string[] => ['Invoice', buyer, '7%', ...netTaxAndTotal(total)];
   const creditNote = (total: number): string[] => [`Credit note for ${numberOf(total)}`, '', '7%', ...netTaxAndTotal(-total, -taxIn(total))];
   const expected = [invoice(online.kept, 'Ann Example'), ...[online.cancelled, cash.kept, cash.cancelled].map((total) => invoice(total)), ...[online.cancelled, cash.cancelled].map(creditNote)];
-  expect(documents.map((cells) => cells.slice(2)).sort()).toEqual(expected.sort());
+  expect(documents.map(([, total, , ...rest]) => [...rest, total]).sort()).toEqual(expected.sort());
   await inspect(owner.page, 'season-invoices');
 
   const pdfOf = (total: number): Promise<string> => textOfPdf(list.getByRole('link', { name: numberOf(total) }));

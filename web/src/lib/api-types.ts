@@ -3538,7 +3538,7 @@ export interface components {
          *     - `not_found`: The resource does not exist.
          *     - `ticket_withdrawn`: The ticket is no longer for sale.
          *     - `ticket_in_show`: The ticket belongs to a show and is sold through it.
-         *     - `ticket_void`: The ticket is not valid: it was refunded, cancelled or never paid.
+         *     - `ticket_void`: The ticket is not valid: it was refunded, cancelled, moved to another seat or never paid.
          *     - `ticket_used`: The ticket has already been used.
          *     - `code_replaced`: This code is void: the ticket was transferred, sold again or given a new code.
          *     - `wrong_door`: The ticket is for another seller or show.
@@ -4779,7 +4779,7 @@ export interface components {
         /** @description What was posted in one month, also for earlier sales, so an amount can be negative. `net` is `sales` plus `covered`, less `fees`, `refunds`, `disputes` and `owed`. */
         Statement: {
             month: components["schemas"]["Month"];
-            /** @description Orders that were paid. */
+            /** @description Orders that were paid, also at the box office. */
             count: number;
             sales: number;
             fees: number;
@@ -4792,7 +4792,7 @@ export interface components {
             net: number;
             /** @description Transfers, less their reversals. */
             paid: number;
-            /** @description What the box office took, less its refunds. The seller has this money, so it is not part of `net`. */
+            /** @description What the box office took, less its refunds and what it still owes. The seller has this money, so it is not part of `net`. */
             boxOffice?: number;
             /** @description The balance at the end of the month. */
             closing: components["schemas"]["PayeeBalance"];

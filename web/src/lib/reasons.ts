@@ -93,7 +93,7 @@ const reasons: Partial<Record<ErrorCode, MessageDescriptor>> = {
   invalid_invoice_details: msg`The invoice details are missing or not valid.`,
   invalid_message: msg`The message cannot be sent.`,
   too_many_messages: msg`The limit of messages is reached.`,
-  ticket_void: msg`The ticket was refunded, cancelled or never paid.`,
+  ticket_void: msg`The ticket is not valid: it was refunded, cancelled, moved to another seat or never paid.`,
   ticket_used: msg`The ticket has already been used.`,
   already_admitted: msg`The ticket has already been used.`,
   code_replaced: msg`This code is void: the ticket was transferred, resold or given a new code.`,

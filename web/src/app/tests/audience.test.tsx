@@ -1,23 +1,23 @@
 // Finding an order, helping its buyer, and writing to a show's holders.
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Role, Sale } from '@/lib/schema';
+import type { Order, Role, Sale } from '@/lib/schema';
 import { addCounterSale, bodiesOf, refuseNext, seatId, venueFor } from '@/testing/office';
 import { answer } from '@/testing/shows';
 
 const button = (name: string | RegExp) => screen.findByRole('button', { name });
 const actions = () => screen.getAllByRole('button', { name: /…$/ }).map(({ textContent }) => textContent);
 
-async function openOrder(role: Role, over: Partial<Sale> = {}) {
+async function openOrder(role: Role, over: Partial<Sale> = {}, tickets?: Order['tickets']) {
   const venue = venueFor(role);
   const sale = addCounterSale(venue, { contact: { name: '<b>Kim</b>', email: 'kim@example.com' }, ...over });
   const { orderId, orderStatus, createdAt } = sale;
-  answer(venue.server, 'POST /api/seller/orders/search', [{ orderId, orderStatus, createdAt, title: 'Gala', buyer: { id: '', name: 'Kim', email: '' }, resale: false }]);
+  answer(venue.server, 'POST /api/seller/orders/search', [{ orderId, orderStatus, createdAt, title: 'Gala', buyer: { id: '', name: 'Kim', email: '' }, resale: false, tickets }]);
   const { user } = venue.open('/audience');
   await user.type(await screen.findByLabelText('Name, e-mail address or reference'), 'kim{Enter}');
   await user.click(await button(/^Details of order/));
   await screen.findByRole('article');
-  return { ...venue, user, path: `/api/orders/${orderId}` };
+  return { ...venue, user, sale, path: `/api/orders/${orderId}` };
 }
 
 test('the box office refunds its own sale at the counter, and corrects its contact', async () => {
@@ -51,6 +51,32 @@ test('the box office can move an online buyer, but cannot refund or print the or
   await user.click(await button('Move the buyer'));
   await screen.findByText(/^The buyer has been moved/);
   expect(bodiesOf(server, `POST ${path}/move`)).toEqual([{ moves: [{ from: seatId(0), to: seatId(3) }] }]);
+});
+
+test('printed tickets have to be printed again only after one e-mail address has replaced another', async () => {
+  const { server, user, sale, path } = await openOrder('box_office');
+  answer(server, `PUT ${path}/contact`, {});
+  const correct = async (email: string) => {
+    await user.click(await button('Correct the contact…'));
+    await user.clear(screen.getByLabelText('E-mail'));
+    await user.paste(email);
+    answer(server, `GET ${path}/payment`, { ...sale, contact: { email } });
+    await user.click(await button('Save the contact'));
+    await expect.poll(() => screen.queryByLabelText('E-mail')).toBeNull();
+  };
+  for (const email of ['Kim@example.com', '', 'kim@example.com']) await correct(email);
+  expect(screen.queryByText(/Print them again/)).toBeNull();
+  await correct('kim@example.org');
+  expect(screen.getByRole('link', { name: 'Print tickets' }).parentElement).toHaveTextContent('the printed tickets are no longer valid. Print them again.');
+});
+
+test('an order names its seats from the search result, and from the plan if the result lacks them', async () => {
+  const item = { price: 22, status: 'valid' } as const;
+  const items = [seatId(0), seatId(2), seatId(9)].map((ticketId) => ({ ...item, ticketId, title: 'As the server says' }));
+  const tickets = [{ ...item, id: seatId(0), section: null, row: '18', seat: '18-1' }, { ...item, id: seatId(9), section: null, row: null, seat: null }];
+  const { show } = await openOrder('editor', { items }, tickets);
+  const titles = () => screen.getAllByRole('heading', { level: 3 }).map(({ textContent }) => textContent);
+  await expect.poll(titles).toEqual([`${show.title} (Row 18, seat 18-1)`, `${show.title} (Floor, row A, seat 3)`, 'As the server says']);
 });
 
 test('a message is sent only as it was previewed, and after a question', async () => {

@@ -1,15 +1,17 @@
 // Selling at the counter, the cash report, and money to pay back.
 import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { startLanguage } from '@/lib/language';
 import { addCounterSale, bodiesOf, invoiceOf, refuseNext, seatId, type Venue, venueFor } from '@/testing/office';
 import { answer } from '@/testing/shows';
 
 const sales = 'POST /api/box-office/sales';
 const button = (name: string) => screen.findByRole('button', { name });
 
-function counter(): Venue {
+function counter(timeZone = 'UTC'): Venue {
   const venue = venueFor('box_office');
-  answer(venue.server, 'GET /api/box-office/report', { timeZone: 'UTC', live: [], test: [] });
+  answer(venue.server, 'GET /api/seller/invoice-details', { name: '', address: '', taxId: '', prefix: '', note: '', timeZone });
+  answer(venue.server, 'GET /api/box-office/report', { timeZone: timeZone || 'UTC', live: [], test: [] });
   answer(venue.server, 'GET /api/box-office/owed', []);
   return venue;
 }
@@ -83,7 +85,7 @@ test('test sales are reported apart, and a payout is recorded only after a quest
   answer(server, refunds, { status: 'succeeded' }, 201);
   const { user } = open('/box-office');
   const report = await screen.findByRole('region', { name: 'Cash report: Test sales (no real money)' });
-  expect(within(report).getAllByRole('cell').map(({ textContent }) => textContent)).toEqual(['ada@example.com', 'Cash', '2', '3', '1', '$66.00', '$22.00', '$44.00']);
+  expect(within(report).getAllByRole('cell').map(({ textContent }) => textContent)).toEqual(['$44.00', 'Cash', 'ada@example.com', '2', '3', '1', '$66.00', '$22.00']);
 
   await user.click(await button('Record as paid back'));
   expect(server.requests(refunds)).toEqual([]);
@@ -91,6 +93,36 @@ test('test sales are reported apart, and a payout is recorded only after a quest
   await user.click(await button('Yes, it is paid back'));
   await screen.findByText(/^Nobody is owed money/);
   expect(server.requests(refunds)).toHaveLength(1);
+});
+
+test.each([
+  ['Pacific/Kiritimati', '2047-06-15'],
+  ['Pacific/Pago_Pago', '2047-06-13'],
+  ['', '2047-06-14'],
+])('the cash report names no zone, and starts with today in the invoice details’ zone “%s”', async (zone, today) => {
+  vi.useFakeTimers({ toFake: ['Date'], now: new Date('2047-06-14T10:30Z') });
+  const { server, open } = counter(zone);
+  const asked: string[] = [];
+  server.routes.set('GET /api/box-office/report', ({ query }) => {
+    asked.push(query.toString());
+    return { status: 200, body: { timeZone: zone || 'UTC', live: [], test: [] } };
+  });
+  open('/box-office');
+  await screen.findByText(`Days are in the time zone ${zone || 'UTC'}.`);
+  expect(asked).toEqual([`from=${today}&to=${today}`]);
+});
+
+test('a sale names its seats from the plan, in the reader’s language', async () => {
+  const languages = vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['de']);
+  onTestFinished(() => languages.mockRestore());
+  await startLanguage();
+  const venue = counter();
+  const { server, show, open } = venue;
+  answer(server, sales, addCounterSale(venue), 201);
+  const { user } = open(`/box-office?show=${show.id}`);
+  await user.type(await screen.findByLabelText(/^Anzahl.*Stalls/), '1');
+  await user.click(await screen.findByRole('button', { name: /Tickets? für .* verkaufen/ }));
+  await screen.findByRole('heading', { name: `${show.title} (Floor, Reihe A, Platz 1)` });
 });
 
 test('an editor has no box office', async () => {

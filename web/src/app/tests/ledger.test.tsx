@@ -194,6 +194,19 @@ test('the operator reads a seller’s statements', async () => {
   expect(cellsOf('Real money: statements')[1]).toEqual(['June 2047', '1', '$100.00', '$5.00', '$0.00', '$95.00']);
 });
 
+test('a statement with too many columns for the page goes on in a second table', async () => {
+  const sellerId = newId();
+  const month = statementOf('2047-06', { count: 1, sales: 100, fees: 5, disputes: 20, owed: 10, covered: 15, net: 80, paid: 70, boxOffice: 44 });
+  answer(server, `GET /api/admin/accounts/${sellerId}/statements`, { live: [month], test: [] });
+  open();
+  await user.click(await screen.findByLabelText('Seller’s user ID'));
+  await user.paste(sellerId);
+  await user.keyboard('{Enter}');
+  await screen.findByRole('region', { name: 'Real money: statements' });
+  expect(cellsOf('Real money: statements')[1]).toEqual(['June 2047', '1', '$100.00', '$5.00', '$0.00', '$20.00', '$10.00', '$15.00', '$80.00']);
+  expect(cellsOf('Real money: statements, continued')).toEqual([['Month', 'Paid out', 'Taken at the box office'], ['June 2047', '$70.00', '$44.00']]);
+});
+
 test('a stranded ticket is refunded by itself, or its claim is ended', async () => {
   const stranded = { ...paymentOf(), ticketId: newId(), holderId: 'cleo', since: at };
   const [refunds, instructions] = [`/api/orders/${stranded.orderId}/refunds`, `/api/admin/orders/${stranded.orderId}/instructions`];

@@ -17,9 +17,9 @@ import type { Schemas } from '@/lib/office';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 
-type Found = Schemas['FoundOrder'];
+export type Found = Schemas['FoundOrder'];
 export type Buyer = Pick<Found['buyer'], 'name' | 'email'>;
-type Opened = (orderId: string, onNewContact: (buyer: Buyer) => void) => ReactNode;
+type Opened = (order: Found, onNewContact: (buyer: Buyer) => void) => ReactNode;
 
 const found_max = 50;
 
@@ -91,7 +91,7 @@ function Row({ order, opened }: { order: Found; opened: Opened }): ReactNode {
           {t`Details`}
         </Button>
       </div>
-      {isOpen && opened(orderId, setBuyer)}
+      {isOpen && opened(order, setBuyer)}
     </li>
   );
 }

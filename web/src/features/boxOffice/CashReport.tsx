@@ -12,16 +12,15 @@ import { keys } from '@/lib/keys';
 import { type CounterPayment, paymentNames, type Schemas, useOwn } from '@/lib/office';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
-import { dayText, localDay, ownZone } from '@/lib/zones';
+import { dayText, localDay } from '@/lib/zones';
 
 type Line = Schemas['CashReportLine'];
 
-export function CashReport(): ReactNode {
-  // The counter's computer is at the venue, so its clock says when a day ends.
-  const timeZone = ownZone();
+/** `timeZone` is that of the invoice details. The request names no zone, so the server uses the same one. */
+export function CashReport({ timeZone }: { timeZone: string }): ReactNode {
   const today = localDay(new Date(serverNow()), timeZone);
   const [period, setPeriod] = useState<Period>({ from: today, to: today });
-  const { data: report, failureReason, refetch } = useOwn<Schemas['CashReport']>(keys.orders, `/api/box-office/report?${new URLSearchParams({ ...period, timeZone })}`);
+  const { data: report, failureReason, refetch } = useOwn<Schemas['CashReport']>(keys.orders, `/api/box-office/report?${new URLSearchParams(period)}`);
   const choose = (chosen: Period): void => (chosen.from === period.from && chosen.to === period.to ? void refetch() : setPeriod(chosen));
   return (
     <Section title={t`Cash report`}>
@@ -44,18 +43,20 @@ function Lines({ title, lines }: { title: string; lines: Line[] }): ReactNode {
   if (lines.length === 0) return null;
   const memberOf = ({ memberId, memberEmail }: Line): string => memberEmail || (memberId === organisation ? t`API key` : memberId);
   const sumOf = (kind: CounterPayment): number => Number(lines.reduce((sum, { payment, net }) => (payment === kind ? sum + net : sum), 0).toFixed(currency.decimals)) || 0;
+  // The net amount comes early, because a phone shows only the first columns.
   const rows = lines.map((line) => [
     dayText(line.day),
-    memberOf(line),
+    money(line.net, currency),
     paymentNames()[line.payment],
+    memberOf(line),
     ...[line.orders, line.tickets, line.refundedTickets].map(formatCount),
-    ...[line.sales, line.refunds, line.net].map((amount) => money(amount, currency)),
+    ...[line.sales, line.refunds].map((amount) => money(amount, currency)),
   ]);
   return (
     <div className={css.stack}>
       <h3>{title}</h3>
       <Figures large figures={(['cash', 'terminal'] as const).map((kind) => [paymentNames()[kind], sumOf(kind)])} />
-      <Table label={t`Cash report: ${{ mode: title }}`} head={[t`Day`, t`Member`, t`Payment`, t`Orders`, t`Tickets`, t`Refunded tickets`, t`Sales`, t`Refunds`, t`Net`]} rows={rows} />
+      <Table label={t`Cash report: ${{ mode: title }}`} head={[t`Day`, t`Net`, t`Payment`, t`Member`, t`Orders`, t`Tickets`, t`Refunded tickets`, t`Sales`, t`Refunds`]} rows={rows} />
     </div>
   );
 }

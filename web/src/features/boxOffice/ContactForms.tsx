@@ -19,6 +19,12 @@ interface Props {
   onDone: (contact: Contact) => void;
 }
 
+/** The server gives the tickets new codes when one e-mail address replaces another. */
+export function voidsPrintedTickets({ contact }: Sale, { email }: Contact): boolean {
+  const [former, next] = [contact?.email ?? '', email].map((address) => address.trim().toLowerCase());
+  return former !== '' && next !== '' && former !== next;
+}
+
 /** Without a contact, it erases the stored one. */
 function useChange({ sale, onDone }: Props): (contact?: Contact) => Promise<void> {
   const client = useQueryClient();

@@ -35,20 +35,22 @@ export function Documents({ period, timeZone, count }: { period: Period; timeZon
   const query = new URLSearchParams({ ...period, timeZone }).toString();
   const list = useOwnPages<Invoice>([...keys.orders, 'invoices', count], `/api/seller/invoices?${query}&limit=${documents_per_page}`);
   const save = useMutation({ mutationFn: () => download(`/api/seller/invoices.csv?${query}&separator=${csvSeparator()}`, `invoices-${period.from}-${period.to}.csv`, userId, organisation) });
+  // The total comes early, because a phone shows only the first columns.
   const rows = rowsIn(list).map((invoice) => [
     <FileLink key={invoice.url} href={invoice.url}>
       <bdi>{invoice.number}</bdi>
     </FileLink>,
+    money(invoice.total, currency),
     dayText(localDay(new Date(invoice.issuedAt), timeZone)),
     kindOf(invoice),
     isolated(invoice.buyerName),
     percentText(invoice.taxRate),
-    ...[invoice.net, invoice.tax, invoice.total].map((amount) => money(amount, currency)),
+    ...[invoice.net, invoice.tax].map((amount) => money(amount, currency)),
   ]);
   return (
     <Section title={t`Invoices and credit notes`} beside={<Button busy={save.isPending} onClick={() => save.mutate()}>{t`Export CSV`}</Button>}>
       <ErrorNotice error={save.error} />
-      {list.data ? <Table label={t`Documents of the period`} head={[t`Number`, t`Date`, t`Kind`, t`Buyer`, t`Tax rate`, t`Net`, t`Tax`, t`Total`]} rows={rows} /> : <Loading query={list} />}
+      {list.data ? <Table label={t`Documents of the period`} head={[t`Number`, t`Total`, t`Date`, t`Kind`, t`Buyer`, t`Tax rate`, t`Net`, t`Tax`]} rows={rows} /> : <Loading query={list} />}
       <NextPage list={list} />
     </Section>
   );

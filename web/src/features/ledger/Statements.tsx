@@ -43,6 +43,9 @@ const columns = (): Column[] => [
   { name: t`Taken at the box office`, of: ({ boxOffice = 0 }) => boxOffice },
 ];
 
+// More amounts than these do not fit across the page.
+const amounts_per_table_max = 8;
+
 export function OwnStatements(): ReactNode {
   return (
     <Section title={t`Statements`}>
@@ -75,16 +78,25 @@ function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode 
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>
           {modes.includes('test') && <h3>{modeNames()[mode]}</h3>}
-          <Months label={t`${{ mode: modeNames()[mode] }}: statements`} months={data[mode]} />
+          <Months mode={modeNames()[mode]} months={data[mode]} />
         </div>
       ))}
     </>
   );
 }
 
-function Months({ label, months }: { label: string; months: Statement[] }): ReactNode {
+/** If there are too many columns, those after the net amount get a table of their own. */
+function Months({ mode, months }: { mode: string; months: Statement[] }): ReactNode {
   const currency = useCurrency();
   const shown = columns().filter(({ of, isAlwaysShown }) => isAlwaysShown || months.some((month) => of(month) !== 0));
-  const rows = months.map((month) => [monthText(month.month), formatCount(month.count), ...shown.map(({ of }) => money(of(month), currency))]);
-  return <Table label={label} head={[t`Month`, t`Orders`, ...shown.map(({ name }) => name)]} rows={rows.reverse()} />;
+  const end = shown.length > amounts_per_table_max ? shown.findIndex(({ name }) => name === columnNames().net) + 1 : shown.length;
+  const [first, rest] = [shown.slice(0, end), shown.slice(end)];
+  const newestFirst = [...months].reverse();
+  const amountsOf = (month: Statement, some: Column[]): string[] => some.map(({ of }) => money(of(month), currency));
+  return (
+    <>
+      <Table label={t`${mode}: statements`} head={[t`Month`, t`Orders`, ...first.map(({ name }) => name)]} rows={newestFirst.map((month) => [monthText(month.month), formatCount(month.count), ...amountsOf(month, first)])} />
+      {rest.length > 0 && <Table label={t`${mode}: statements, continued`} head={[t`Month`, ...rest.map(({ name }) => name)]} rows={newestFirst.map((month) => [monthText(month.month), ...amountsOf(month, rest)])} />}
+    </>
+  );
 }

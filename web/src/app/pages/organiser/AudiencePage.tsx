@@ -1,20 +1,25 @@
 import { t } from '@lingui/core/macro';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Disclosure } from '@/components/Disclosure';
 import { Loading } from '@/components/Loading';
+import { Notice } from '@/components/Notice';
+import css from '@/components/office.module.css';
 import { Page, PageHead, Section } from '@/components/Page';
 import { Messages } from '@/features/audience/Messages';
-import { type Buyer, OrderSearch } from '@/features/audience/OrderSearch';
-import { CorrectContact, EraseContact } from '@/features/boxOffice/ContactForms';
+import { type Buyer, type Found, OrderSearch } from '@/features/audience/OrderSearch';
+import type { Contact } from '@/features/boxOffice/ContactFields';
+import { CorrectContact, EraseContact, voidsPrintedTickets } from '@/features/boxOffice/ContactForms';
 import { PrintTickets } from '@/features/boxOffice/Sold';
 import { useSellerSale } from '@/features/sales/api';
 import { isValid } from '@/features/sales/refundable';
 import { SaleCard } from '@/features/sales/SaleCard';
 import { csvSeparator } from '@/lib/download';
+import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { ChosenShow } from './ChosenShow';
 import { Permitted } from './Permitted';
 import { MoveSeats } from './seats/MoveSeats';
+import { useSeatTitles } from './seats/useSeatTitles';
 
 export function AudiencePage(): ReactNode {
   const { may } = useSeller();
@@ -22,7 +27,7 @@ export function AudiencePage(): ReactNode {
     <Permitted to="sales">
       <Page title={t`Audience`}>
         <PageHead title={t`Audience`} lead={t`Find a buyer’s order, and reach the people who are coming to a show.`} />
-        <OrderSearch>{(orderId, onNewContact) => <OpenOrder orderId={orderId} onNewContact={onNewContact} />}</OrderSearch>
+        <OrderSearch>{(order, onNewContact) => <OpenOrder order={order} onNewContact={onNewContact} />}</OrderSearch>
         <Section title={t`A show’s audience`}>
           <ChosenShow offers={({ status }) => status !== 'draft'}>
             {({ id }) => (
@@ -40,22 +45,33 @@ export function AudiencePage(): ReactNode {
   );
 }
 
-function OpenOrder({ orderId, onNewContact }: { orderId: string; onNewContact: (buyer: Buyer) => void }): ReactNode {
+interface OrderProps {
+  order: Found;
+  onNewContact: (buyer: Buyer) => void;
+}
+
+function OpenOrder(props: OrderProps): ReactNode {
+  const query = useSellerSale(props.order.orderId);
+  return query.data ? <OpenSale {...props} loaded={query.data} /> : <Loading query={query} />;
+}
+
+function OpenSale({ order, loaded, onNewContact }: OrderProps & { loaded: Sale }): ReactNode {
   const isAtCounter = useSeller().may('counter');
-  const query = useSellerSale(orderId);
-  const sale = query.data;
-  if (!sale) return <Loading query={query} />;
+  const sale = useSeatTitles(loaded, order.tickets);
+  const [mustReprint, setMustReprint] = useState(false);
   const hasContact = Object.values(sale.contact ?? {}).some(Boolean);
-  const closing = (close: () => void) => (buyer: Buyer) => {
-    onNewContact(buyer);
+  const closing = (close: () => void) => (contact: Contact) => {
+    if (voidsPrintedTickets(sale, contact)) setMustReprint(true);
+    onNewContact(contact);
     close();
   };
   return (
     <SaleCard sale={sale}>
       {isAtCounter && sale.boxOffice && (
         <>
-          <div>
+          <div className={css.row}>
             <PrintTickets sale={sale} />
+            {mustReprint && sale.items.some(isValid) && <Notice tone="wait" outcome>{t`The e-mail address has changed, so the printed tickets are no longer valid. Print them again.`}</Notice>}
           </div>
           <Disclosure
             items={[

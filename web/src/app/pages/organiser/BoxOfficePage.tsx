@@ -1,10 +1,12 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
+import { Loading } from '@/components/Loading';
 import { Notice } from '@/components/Notice';
 import { Page, PageHead, Section } from '@/components/Page';
 import { hasEnded } from '@/components/ShowSelect';
 import { CashReport } from '@/features/boxOffice/CashReport';
 import { Sold } from '@/features/boxOffice/Sold';
+import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
 import { useSellerSale } from '@/features/sales/api';
 import { OwedSales } from '@/features/sales/OwedSales';
 import { SaleCard } from '@/features/sales/SaleCard';
@@ -13,6 +15,7 @@ import type { Sale } from '@/lib/schema';
 import { ChosenShow } from './ChosenShow';
 import { Permitted } from './Permitted';
 import { Counter } from './seats/Counter';
+import { useSeatTitles } from './seats/useSeatTitles';
 
 // Only the show itself says how many places its hidden categories have left.
 const show_poll_ms = 10_000;
@@ -29,11 +32,18 @@ export function BoxOfficePage(): ReactNode {
             {(show) => <Customer show={show} />}
           </ChosenShow>
         </Section>
-        <CashReport />
+        <Takings />
         <OwedSales />
       </Page>
     </Permitted>
   );
+}
+
+function Takings(): ReactNode {
+  const query = useInvoiceDetails();
+  if (!query.data) return <Loading query={query} />;
+  const timeZone = query.data.timeZone || 'UTC';
+  return <CashReport key={timeZone} timeZone={timeZone} />;
 }
 
 function Customer({ show }: { show: Show }): ReactNode {
@@ -43,7 +53,8 @@ function Customer({ show }: { show: Show }): ReactNode {
 }
 
 function LastSale({ sold, onNext }: { sold: Sale; onNext: () => void }): ReactNode {
-  const { data: sale = sold } = useSellerSale(sold.orderId, sold);
+  const { data: latest = sold } = useSellerSale(sold.orderId, sold);
+  const sale = useSeatTitles(latest);
   return (
     <>
       <Sold sale={sale} onNext={onNext} />

@@ -77,6 +77,20 @@ test('only a price that is missing has a field', async () => {
   expect(screen.queryByLabelText('Price of Stalls')).not.toBeInTheDocument();
 });
 
+test('a price that cannot be read is marked at its field', async () => {
+  await choose(() => ({ ...preview, categories: ['Box', 'Circle', 'Gallery'].map((name) => ({ name, seats: 3 })) }));
+  await userEvent.type(await screen.findByLabelText('Price of Box'), '50');
+  const circle = screen.getByLabelText('Price of Circle');
+  await userEvent.type(circle, 'abc');
+  await press('Import 9 seats');
+  await expect.poll(() => circle).toHaveFocus();
+  expect(circle).toHaveAccessibleDescription(/Enter a price for Circle/);
+  expect(screen.getByLabelText('Price of Gallery')).toBeInvalid();
+  expect(screen.getByLabelText('Price of Box')).toBeValid();
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(lastPath()).toContain('preview');
+});
+
 test('pricing a new category keeps the order of the others, and what is hidden', async () => {
   const server = new FakeServer();
   answer(server, 'PUT /api/shows/s', show);

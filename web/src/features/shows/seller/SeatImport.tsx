@@ -5,8 +5,8 @@ import { useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
-import { ErrorNotice, outcomeProps } from '@/components/Notice';
-import { command } from '@/lib/api';
+import { ErrorNotice, fieldErrors, outcomeProps } from '@/components/Notice';
+import { ApiError, command } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
@@ -23,6 +23,7 @@ import { upload } from './upload';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const allFree = (): SeatState => 'free';
+const priceField = (category: string): string => `price of ${category}`;
 
 export function SeatImport({ show, onUnsaved }: { show: Staged; onUnsaved?: OnUnsaved }) {
   const [share, setShare] = useState(0);
@@ -114,8 +115,8 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
   const store = useMutation({
     mutationFn: async () => {
       const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
-      const unpriced = added.find(({ price }) => price === null);
-      if (unpriced) throw new Error(t`Enter a price for ${{ category: unpriced.name }}.`);
+      const unpriced = added.filter(({ price }) => price === null).map(({ name }) => ({ field: priceField(name), message: t`Enter a price for ${{ category: name }}.` }));
+      if (unpriced.length > 0) throw new ApiError(400, unpriced, 0);
       if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...inOwnOrder(show.categories), ...added] } });
       return upload<Staged>(seatsPath(pathOf(show), source), source.file, setShare);
     },
@@ -141,6 +142,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
               affix={signOf(currency)}
               inputMode="decimal"
               value={typed.get(name) ?? ''}
+              errors={fieldErrors(store.error, priceField(name))}
               onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
             />
           ) : (
@@ -153,7 +155,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
         )}
       </div>
       {store.isPending && <Progress share={share} />}
-      <ErrorNotice error={store.error} />
+      <ErrorNotice error={store.error} fields={found.categories.map(({ name }) => priceField(name))} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={store.isPending || isStale}>
           {t`Import ${plural({ count: found.seats }, { one: '# seat', other: '# seats' })}`}
