@@ -134,6 +134,7 @@ struct PaymentSettings {
   bool hold_payouts = false;
   std::int64_t payout_delay_ms = 3LL * 86'400'000;
   std::int64_t payout_every_ms = 10 * 60'000;
+  std::int64_t invoice_every_ms = 2'000;
   std::int64_t holding_limit_ms = 90LL * 86'400'000;
   std::size_t declines_per_buyer_max = 10;
   std::size_t declines_per_address_max = 30;

@@ -306,6 +306,8 @@ std::vector<Setting> all_settings() {
       duration(SETTING(payments, payout_every_ms), 0, 30 * day,
                "Interval between payout runs, which collect payees' debts and transfer what is "
                "due. 0s: only on request."),
+      duration(SETTING(payments, invoice_every_ms), 0, day,
+               "Interval between runs that issue invoices and credit notes. 0s: they wait."),
       duration(SETTING(payments, holding_limit_ms), second, 3'650 * day,
                "How long Stripe lets the shop hold a payee's money. The operator is warned after "
                "five sixths of this time. Nothing is released automatically."),

@@ -11,12 +11,14 @@ struct InvoiceClerk::Runs {
   std::atomic<std::uint64_t> failures{0};
 };
 
-InvoiceClerk::InvoiceClerk(Market& market, DurationMs step_ms)
-    : call_{market, Principal::the_operator(), step_ms}, runs_(std::make_shared<Runs>()) {}
+InvoiceClerk::InvoiceClerk(Market& market, DurationMs step_ms, DurationMs pause_ms)
+    : call_{market, Principal::the_operator(), step_ms},
+      pause_(pause_ms),
+      runs_(std::make_shared<Runs>()) {}
 
 void InvoiceClerk::look(std::uint64_t history, Time now) {
-  if (now < due_ || runs_->is_running.exchange(true)) return;
-  due_ = now + pause;
+  if (pause_.count() == 0 || now < due_ || runs_->is_running.exchange(true)) return;
+  due_ = now + pause_;
   issue_documents(call_, history)([runs = runs_](const Answered<std::size_t>& issued) {
     if (!issued) ++runs->failures;
     runs->is_running = false;

@@ -16,10 +16,8 @@ class InvoiceClerk {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
-  static constexpr std::chrono::seconds pause{2};
-
-  // A run may outlive this object, but not the market.
-  InvoiceClerk(Market& market, DurationMs step_ms);
+  // A run may outlive this object, but not the market. With a pause of 0 there is none.
+  InvoiceClerk(Market& market, DurationMs step_ms, DurationMs pause_ms);
 
   // Starts a run if one is due and none is running. It does not block. Call it often, from one
   // thread, and only on the node in charge.
@@ -29,6 +27,7 @@ class InvoiceClerk {
  private:
   struct Runs;
   const Invocation call_;
+  const std::chrono::milliseconds pause_;
   const std::shared_ptr<Runs> runs_;
   Time due_;
 };

@@ -77,7 +77,9 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
                static_cast<std::size_t>(parts.config.backup.kept_max)),
       reconciler_(node_.market(), parts.gateway,
                   {currency_, parts.config.payments.reconcile_window_ms,
-                   parts.config.payments.reconcile_every_ms}) {
+                   parts.config.payments.reconcile_every_ms}),
+      invoice_clerk_(node_.market(), parts.config.actors.ask_deadline_ms,
+                     parts.config.payments.invoice_every_ms) {
   const Config& config = parts_.config;
   delivery_parts(node_.runtime()).limits = subscription_limits(config);
   if (cluster_) {

@@ -104,7 +104,7 @@ class Shop {
   LiveBackups backups_;
   Reconciler reconciler_;
   Bookkeeper bookkeeper_{node_.market(), parts_.config};
-  InvoiceClerk invoice_clerk_{node_.market(), parts_.config.actors.ask_deadline_ms};
+  InvoiceClerk invoice_clerk_;
   Customers customers_{parts_.config, parts_.secrets, node_};
   std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
   int looks_ = 0;

@@ -40,7 +40,7 @@ class Prices(OfficeShop):
 
 
 class Documents(OfficeShop):
-    settings = {"orders.live_per_buyer_max": "0"}
+    settings = OfficeShop.settings | {"orders.live_per_buyer_max": "0"}
 
     def test_tax_is_rounded_once_and_refunds_return_exactly_that(self):
         show = self.seller.publish(price=99, taxRate=22)
@@ -83,8 +83,11 @@ class Documents(OfficeShop):
     def test_numbers_have_no_gaps_after_a_crash_and_the_report_adds_them_up(self):
         low, high = (self.seller.publish(price=price, taxRate=rate)
                      for price, rate in ((10.7, 7), (11.9, 19)))
+        self.restart({"payments.invoice_every": "0s"})
         tickets = together([lambda show=show: self.ann.book(show)[0] for show in [low, high] * 6])
         self.ben.cancel(self.ben.hold(low))
+        self.assertEqual(picked(self.seller.does("GET", f"seller/tax-report?{PERIOD}"),
+                                "pending", "test"), [True, []])
         self.restart()
         for ticket in tickets:
             self.documents(ticket["orderId"], 1)

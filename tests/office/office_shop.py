@@ -24,6 +24,7 @@ def picked(record, *names):
 
 class OfficeShop(SharedShop):
     maxDiff = None
+    settings = {"payments.invoice_every": "50ms"}
 
     def setUp(self):
         super().setUp()

@@ -1,4 +1,4 @@
-// What the box office does with an order once it is sold. Selling is in sales/checkout.hpp, and its
+// What the box office does with an order once it is sold. Selling is in checkout.hpp, and its
 // refunds are those of any order.
 #pragma once
 

@@ -214,7 +214,7 @@ enum class View : std::uint8_t {
   money_lists = 54,              // MoneyList, then see money_rows.hpp
   open_steps = 55,               // payee; those with a payout step that is not finished
   orders_to_bill = 56,           // seller, time of the payment, order id
-  // These two have the seller, a time, the order's id and an index: see core/seller_rows.hpp.
+  // These two have the seller, a time, the order's id and an index: see seller_rows.hpp.
   documents = 57,
   counter_movements = 58,
   positions = 0xf0,  // service, name; kept by a rebuild, because no record gives it again

@@ -1,7 +1,6 @@
 #include "actors/market/domain/sales/invoicer.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "actors/market/domain/rejection.hpp"
@@ -17,16 +16,8 @@ std::string padded(std::int64_t number, std::size_t digits) {
   return std::string(digits - std::min(digits, text.size()), '0') + text;
 }
 
-// "20270614T193000-", in UTC.
-std::string series_name(TimeMs now) {
-  using namespace std::chrono;
-  const sys_seconds at{seconds{now / 1'000}};
-  const year_month_day date{floor<days>(at)};
-  const hh_mm_ss time{at - floor<days>(at)};
-  return padded(int{date.year()}, 4) + padded(unsigned{date.month()}, 2) +
-         padded(unsigned{date.day()}, 2) + 'T' + padded(time.hours().count(), 2) +
-         padded(time.minutes().count(), 2) + padded(time.seconds().count(), 2) + '-';
-}
+// The second in which it begins, in Unix time. No earlier series can have that name.
+std::string series_name(TimeMs now) { return std::to_string(now / 1'000) + '-'; }
 
 Invoicer::Issued numbered(const Invoicer::State& state, const Invoicer::Issue& issue, TimeMs now) {
   const Invoicer::Details& details = state.details;

@@ -2,11 +2,10 @@
 //
 //   I1  One event has the numbers and the content of a batch, and each series counts up from 1.
 //   I2  A batch stays here until its orders have their copies, and no other is issued meanwhile.
-//   The
-//       sender reads the orders after this state, and sends its version, so none is issued twice.
-//   I3  Test sales have a series of their own. A restore starts new series, because the lost part
-//   of
-//       the journal may have used further numbers.
+//       The sender reads the orders after this state and sends its version, so no document is
+//       issued twice.
+//   I3  Test sales have a series of their own. A restore starts new series, because the lost
+//       part of the journal may have used further numbers.
 #pragma once
 
 #include <cstddef>
