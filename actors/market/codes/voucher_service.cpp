@@ -54,6 +54,7 @@ void VoucherService::ask(VoucherId id, Voucher::Command command, AskOptions opti
 
 void VoucherService::get(VoucherId id, TimeMs deadline, Callback<Seen<Voucher>> done) const {
   if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
+  if (auto known = queries_.door().peek<Voucher>(id)) return done(*std::move(known));
   queries_.door().get<Voucher>(id, deadline, std::move(done));
 }
 
