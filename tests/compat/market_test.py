@@ -32,6 +32,7 @@ CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$s
 DRAFT_LINK = ["POST /staff-links", {"label": "Gate", "showId": "$show_draft"}]
 START, END = "DTSTART:20470614T173000Z\r\n", "DTEND:20470614T203000Z\r\n"
 OTHER_NIGHT = ["show_staff", "POST /check-ins", {"code": "$code_floor"}]
+USED_RESALE = ["operator", "POST /orders/$order_second_hand/refunds"]
 NAMED_NIGHT = ("The ticket is for another show: general, Fri 14 Jun 2047, 19:30 (Europe/Berlin), "
                "Town Hall")
 
@@ -62,6 +63,24 @@ def with_resale_and_test(sales, is_upgrading):
         return "" if is_upgrading or ",held," in row else "no" if ",0,usd," in row else "yes"
     lines = [f"{header},resale,test", *(f"{row},no,{is_test(row)}" for row in rows)]
     return "".join(f"{line}\r\n" for line in lines)
+
+
+def with_refunded_sale(path, sales):
+    """The release left out a sale whose ticket went back on sale. Two shows have one, and it is
+    from the order of their last row."""
+    rows = [line.split(",") for line in sales.splitlines()]
+    if "$show_full" in path:
+        row = [rows[1][0], *rows[-1][1:]]
+    elif "$show_seated" in path:
+        row = [rows[-1][0][:-2] + '3"', *rows[-1][1:6], '"3"', *rows[-1][7:]]
+    else:
+        return sales
+    return sales + ",".join(row).replace(",sold,", ",refunded,") + "\r\n"
+
+
+def up_to_column_test(sales):
+    """tests/office covers the later columns. No cell of these shops has a comma."""
+    return "".join(",".join(line.split(",")[:13]) + "\r\n" for line in sales.splitlines())
 
 
 class Replaying(unittest.TestCase):
@@ -97,6 +116,7 @@ class Replaying(unittest.TestCase):
             return old | {"response": response | {"body": body}}
         if request[1].endswith("/sales.csv") and response["status"] == 200:
             body = with_resale_and_test(response["body"], self.has_former_nodes)
+            body = with_refunded_sale(request[1], body)
             return old | {"response": response | {"body": body}}
         if response["status"] < 300 and not self.has_former_nodes:
             body = self.opening.applied_to(request[1].split()[1], response["body"])
@@ -120,6 +140,8 @@ class Replaying(unittest.TestCase):
         new = response_of(self.client(node).send(*old["request"]))
         if self.has_former_nodes and not differences(old["response"], new, old["varies"]):
             return []
+        if old["request"][1].endswith("/sales.csv") and new["status"] == 200:
+            new |= {"body": up_to_column_test(new["body"])}
         old = self.corrected(old)
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
@@ -137,10 +159,19 @@ class Replaying(unittest.TestCase):
                  for line in self.changed(nodes[turn % len(nodes)], old)]
         self.assertEqual(len(found), 0, "\n".join([self.label, *found]))
 
+    def undo_check_in_before_refund(self, node, old):
+        """The release left this reseller with neither the ticket nor the money."""
+        refusal = self.client(node).send(*old["request"])
+        self.assertEqual((refusal.status, refusal.json["errors"][0]["code"]), (409, "ticket_used"))
+        undone = self.client(node).send("seller", "DELETE /check-ins/$ticket_resold")
+        self.assertLess(undone.status, 300, undone.text)
+
     def replay(self, name, members=None):
         with serve_fixture(self.program, name, members=members) as nodes:
             self.replay_mail_and_reads(nodes)
             for old in self.recorded["changes"]:
+                if old["request"][:2] == USED_RESALE and old["response"]["status"] == 201:
+                    self.undo_check_in_before_refund(nodes[0], old)
                 is_read = old["request"][1].startswith("GET")
                 deadline = time.monotonic() + (TIMEOUT_S if is_read else 0)
                 while found := self.changed(nodes[0], old):

@@ -66,10 +66,10 @@ TEST_CASE("a statement has the month's postings and the balance at its end") {
   const auto statements = Json::parse(http::statements_json(months, usd));
   CHECK(statements.at("live") == Json::parse(R"([
     {"month": "2027-12", "count": 1, "sales": 100, "fees": 5, "refunds": 0, "disputes": 0,
-     "owed": 0, "covered": 0, "net": 95, "paid": 0,
+     "owed": 0, "covered": 0, "boxOffice": 0, "net": 95, "paid": 0,
      "closing": {"held": 95, "due": 0, "paid": 0, "debt": 0}},
     {"month": "2028-01", "count": 0, "sales": 0, "fees": -5, "refunds": 0, "disputes": 100,
-     "owed": 0, "covered": 0, "net": -95, "paid": 95,
+     "owed": 0, "covered": 0, "boxOffice": 0, "net": -95, "paid": 95,
      "closing": {"held": 0, "due": 0, "paid": 95, "debt": 95}}])"));
   CHECK(statements.at("test").at(0).at("sales") == 7);
   http::SellerTotals totals;
@@ -196,7 +196,7 @@ TEST_CASE("each row of sales.csv is one sale, with its own buyer and price") {
   const std::string text = csv.take();
   for (const std::string& row : {first.hex() + R"(","bob","","","","",100,usd,resold,,no,no)",
                                  second.hex() + R"(","eve","","","","",60,usd,sold,,yes,yes)"})
-    CHECK_MESSAGE(text.find(row + "\r\n") != std::string::npos, text);
+    CHECK_MESSAGE(text.find(row + ",1970-01-01 00:00:00,") != std::string::npos, text);
 }
 
 TEST_CASE("the export keeps test money apart, and a user's text stays text") {

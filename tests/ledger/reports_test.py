@@ -43,7 +43,7 @@ class WholeBooks(LedgerShop):
             sums.update({name: month[name] for name in month.keys() - {"month", "closing"}})
         self.assertEqual(dict(sums), {"count": 3, "sales": 500, "fees": 15, "refunds": 100,
                                       "disputes": 100, "owed": 0, "covered": 0, "net": 285,
-                                      "paid": 190})
+                                      "boxOffice": 0, "paid": 190})
         self.assertEqual(statements["test"][-1]["closing"],
                          {"held": 95, "due": 0, "paid": 190, "debt": 0})
         self.assertEqual(self.operator.does("GET", f"admin/accounts/{self.seller.id}/statements"),

@@ -3538,7 +3538,7 @@ export interface components {
          *     - `not_found`: The resource does not exist.
          *     - `ticket_withdrawn`: The ticket is no longer for sale.
          *     - `ticket_in_show`: The ticket belongs to a show and is sold through it.
-         *     - `ticket_void`: The ticket is not valid: it was refunded, cancelled, moved to another seat or never paid.
+         *     - `ticket_void`: The ticket is not valid: it was refunded, cancelled or never paid.
          *     - `ticket_used`: The ticket has already been used.
          *     - `code_replaced`: This code is void: the ticket was transferred, sold again or given a new code.
          *     - `wrong_door`: The ticket is for another seller or show.
