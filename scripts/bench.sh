@@ -39,6 +39,7 @@ bench() {  # [SCENARIO] [its arguments]
     case $scenario in
       headline | on_sale) need_peers ;&
       scale_out | expiry | footprint | check_in | show_totals | mail_backlog) targets=(--target usher usher-load) ;;
+      season) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
     esac
     build release "${targets[@]}"
