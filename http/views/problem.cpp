@@ -65,8 +65,7 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::ticket_in_show, "The ticket belongs to a show and is sold through it"};
     case Rejection::ticket_void:
       return {410, code::ticket_void,
-              "The ticket is not valid: it was refunded, cancelled or never "
-              "paid"};
+              "The ticket is not valid: it was refunded, cancelled or never paid"};
     case Rejection::ticket_used:
       return {409, code::ticket_used, "The ticket has already been used"};
     case Rejection::code_replaced:

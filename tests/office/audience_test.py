@@ -59,7 +59,8 @@ class Audience(OfficeShop):
         self.assertEqual(
             [picked(row, "status", "channel", "buyer name", "buyer email", "holder email")
              for row in rows],
-            [["sold", "online", "", self.ann.email, self.ben.email], ["sold", "cash", "'=1+1", "", ""],
+            [["sold", "online", "", self.ann.email, self.ben.email],
+             ["sold", "cash", "'=1+1", "", ""],
              ["refunded", "online", "", self.ann.email, ""]])
         for row in rows:
             self.assertRegex(row["purchased at"], r"^\d{4}-\d\d-\d\d \d\d:\d\d")

@@ -127,8 +127,8 @@ class BoxOffice(OfficeShop):
         moved = self.ben.pass_of({"id": seats[3]})
         self.assertEqual(codes_in(self.only_mail(self.ben, "New seats").pdf), [moved["code"]])
         self.assertEqual(self.seller.scan(moved), "201")
-        self.assertEqual(self.seller.tries("POST", move, moves=[{"from": seats[3], "to": seats[0]}]),
-                         "409 seat_not_movable")
+        used = [{"from": seats[3], "to": seats[0]}]
+        self.assertEqual(self.seller.tries("POST", move, moves=used), "409 seat_not_movable")
         self.seller.refund({"id": seats[2], "orderId": first["orderId"]})
         self.assertEqual(self.ann.refunded(first), 20)
 
@@ -138,8 +138,8 @@ class BoxOffice(OfficeShop):
         gift = self.ann.transfer(second, self.ben)
         self.ben.close_account()
         move = f"orders/{first['orderId']}/move"
-        self.assertEqual(self.seller.tries("POST", move, moves=[{"from": seats[1], "to": seats[3]}]),
-                         "409 seat_not_movable")
+        closed = [{"from": seats[1], "to": seats[3]}]
+        self.assertEqual(self.seller.tries("POST", move, moves=closed), "409 seat_not_movable")
         self.assertEqual(self.seller.scan(gift), "201")
         for old, new in ((0, 2), (2, 3)):
             self.seller.does("POST", move, moves=[{"from": seats[old], "to": seats[new]}])

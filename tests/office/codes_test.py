@@ -119,7 +119,8 @@ class Codes(CodeShop):
                              ("percentOff", {"percentOff": 101}), ("amountOff", {"amountOff": 5}),
                              ("maxUses", {"maxUses": 0}), ("validFrom", {"validFrom": "soon"}),
                              ("showId", {"showId": self.ben.publish()}),
-                             ("categories", {"showId": self.seller.publish(), "categories": ["X"]})):
+                             ("categories", {"showId": self.seller.publish(),
+                                             "categories": ["X"]})):
             self.assert_refused(self.seller.call("POST", "codes", **{"percentOff": 10} | terms),
                                 "invalid_code", field)
         self.code(percentOff=10)

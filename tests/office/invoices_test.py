@@ -56,7 +56,8 @@ class Documents(OfficeShop):
         for ticket in tickets[1:]:
             self.seller.refund(ticket)
         eventually("the credit notes", lambda: "invoicePending" not in self.sale(order))
-        self.assertAlmostEqual(sum(each["tax"] for each in self.sale(order)["invoices"][1:]), -89.26)
+        notes = self.sale(order)["invoices"][1:]
+        self.assertAlmostEqual(sum(each["tax"] for each in notes), -89.26)
 
     def test_a_credit_note_corrects_an_invoice_that_never_changes(self):
         show = self.seller.publish(price=11.9, taxRate=19)
