@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
+#include "actors/market/core/task_group.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -20,17 +21,23 @@ CodeId new_code(const Invocation& call, const OrderId& order) {
 }
 
 // A ticket that is used or void is rejected, and needs none.
-Task<std::monostate> replace_codes(Invocation call, OrderId id, Seen<Order> order) {
+Task<std::monostate> replace_code(Invocation call, TicketId ticket, Ticket::Command reissue) {
+  const auto replaced = co_await task_of(call.market.tickets, &TicketService::ask, ticket, reissue,
+                                         call.ask_options());
+  if (!replaced && (std::holds_alternative<Failure>(replaced.error().why) ||
+                    is(replaced.error(), Rejection::too_many_reissues)))
+    co_return tl::unexpected{replaced.error()};
+  co_return std::monostate{};
+}
+
+// All at once, so that they share commits.
+Task<std::size_t> replace_codes(Invocation call, OrderId id, Seen<Order> order) {
   const UserId& buyer = order.state->buyer;
   const Ticket::Command reissue = Ticket::Reissue{{buyer}, buyer, new_code(call, id)};
-  for (const LineItem& item : order.state->items()) {
-    const auto replaced = co_await task_of(call.market.tickets, &TicketService::ask, item.ticket,
-                                           reissue, call.ask_options());
-    if (!replaced && (std::holds_alternative<Failure>(replaced.error().why) ||
-                      is(replaced.error(), Rejection::too_many_reissues)))
-      co_return tl::unexpected{replaced.error()};
-  }
-  co_return std::monostate{};
+  std::vector<Task<std::monostate>> each;
+  for (const LineItem& item : order.state->items())
+    each.push_back(replace_code(call, item.ticket, reissue));
+  return usher::all_of(std::move(each));
 }
 
 // A closed account could not get its new ticket. One that closes after this look has a claim.
