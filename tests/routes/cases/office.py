@@ -106,13 +106,24 @@ def move_buyer(shop):
         undo=lambda: shop.node.post(f"/api/orders/{order}/move", {"moves": back}, session, 200))
 
 
+@functools.cache
+def erasing_shop(shop):
+    """An erasure compacts the store in the background, which would be charged to later requests."""
+    other = shop.another_shop()
+    other.is_full_size = shop.is_full_size
+    other.start_without_mail()
+    return other
+
+
 def set_order_contact(shop):
+    shop = erasing_shop(shop)
     body = PARTY | {"email": longest_address()}
     return sale_write(shop, cash_sale(shop), {"contact": body}, body=body,
                       other={"name": "Another"}, address=body["email"])
 
 
 def erase_order_contact(shop):
+    shop = erasing_shop(shop)
     return sale_write(shop, cash_sale(shop), {"contact": None})
 
 
