@@ -83,14 +83,15 @@ void SalesCsv::learn(const OrderId& id, const Order::State& order) {
                    contact.name};
   if (!contact.email.empty()) addresses_[order.buyer.text] = contact.email;
   note_user(order.buyer);
-  const OrderedShow show = order.show.value_or(OrderedShow{});
-  if (show.code) known.code = show.code->text;
-  for (const OrderedSeat& seat : show.seats) {
-    if (seat.parts) known.parts.emplace_back(seat.ticket, *seat.parts);
-    if (const TicketReturn* returned = order.find_return(seat.ticket))
-      known.former.push_back({seat, returned->void_reason ? "void" : "refunded"});
-    else if (order.find_resale(seat.ticket))
-      known.former.push_back({seat, "resold"});
+  if (const auto& show = order.show) {
+    if (show->code) known.code = show->code->text;
+    for (const OrderedSeat& seat : show->seats) {
+      if (seat.parts) known.parts.emplace_back(seat.ticket, *seat.parts);
+      if (const TicketReturn* returned = order.find_return(seat.ticket))
+        known.former.push_back({seat, returned->void_reason ? "void" : "refunded"});
+      else if (order.find_resale(seat.ticket))
+        known.former.push_back({seat, "resold"});
+    }
   }
   orders_.insert_or_assign(id, std::move(known));
 }
