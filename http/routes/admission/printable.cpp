@@ -3,6 +3,7 @@
 #include "actors/market/mail/printed_tickets.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -12,21 +13,23 @@ namespace usher::http {
 namespace pdf_routes {
 namespace {
 
+Answered<UserId> user_of(const Invocation& call) {
+  if (!call.caller.user) return rejected_as(Rejection::not_owner);
+  return call.user();
+}
+
 // The box office prints what it has sold, because a guest cannot sign in.
 Task<UserId> holder_for(Invocation call, OrderId id) {
   const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
-  if (!order->state->counter())
-    co_return call.caller.user ? Answered<UserId>{call.user()} : rejected_as(Rejection::not_owner);
+  if (!order->state->counter()) co_return user_of(call);
   const auto allowed =
       co_await authorise(call, Action::sell_at_counter, order->state->show.value().seller);
   if (!allowed) co_return tl::unexpected{allowed.error()};
   co_return order->state->buyer;
 }
 
-Task<UserId> holder_for(Invocation call, TicketId) {
-  co_return call.caller.user ? Answered<UserId>{call.user()} : rejected_as(Rejection::not_owner);
-}
+Task<UserId> holder_for(Invocation call, TicketId) { co_return user_of(call); }
 
 // GET /api/orders/:id/tickets.pdf, GET /api/tickets/:id/ticket.pdf
 //   ->  200 | 401 | 403 | 404 | 409 | 429 | 503
