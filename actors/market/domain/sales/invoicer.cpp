@@ -11,9 +11,9 @@ namespace {
 
 constexpr std::size_t number_digits_min = 6;
 
-std::string padded(std::int64_t number, std::size_t digits) {
+std::string padded(std::uint64_t number) {
   const std::string text = std::to_string(number);
-  return std::string(digits - std::min(digits, text.size()), '0') + text;
+  return std::string(number_digits_min - std::min(number_digits_min, text.size()), '0') + text;
 }
 
 // The second in which it begins, in Unix time. No earlier series can have that name.
@@ -25,8 +25,8 @@ Invoicer::Issued numbered(const Invoicer::State& state, const Invoicer::Issue& i
   for (Document& document : issued.documents) {
     Invoicer::Series& series = document.is_test ? issued.test : issued.live;
     if (series.history != issue.history) series = {issue.history, series_name(now), 0};  // I3
-    document.number = (document.is_test ? "TEST-" : "") + details.prefix + series.name +
-                      padded(static_cast<std::int64_t>(++series.count), number_digits_min);
+    document.number =
+        (document.is_test ? "TEST-" : "") + details.prefix + series.name + padded(++series.count);
     document.issued_at = now;
     document.seller = details.party;
     document.note = details.note;
