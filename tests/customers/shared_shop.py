@@ -3,11 +3,17 @@ import os
 import re
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from mail_server import MailServer
 from person import Person
 from program import OPERATOR, SMALL, Program, eventually
+
+
+def together(*actions):
+    with ThreadPoolExecutor(len(actions)) as pool:
+        return list(pool.map(lambda action: action(), actions))
 
 
 class SharedShop(unittest.TestCase):

@@ -1,6 +1,5 @@
 """A shop whose tests follow the money. A ticket costs 100, and with payouts the fee is 5%."""
 import time
-from concurrent.futures import ThreadPoolExecutor
 
 from program import TIMEOUT_S
 from shared_shop import SharedShop
@@ -8,11 +7,6 @@ from shared_shop import SharedShop
 DIRECT = {"payments.connect": "true", "payments.platform_fee_basis_points": "500",
           "payments.payout_every": "1d"}
 HELD = DIRECT | {"payments.hold_payouts": "true"}
-
-
-def together(*actions):
-    with ThreadPoolExecutor(len(actions)) as pool:
-        return list(pool.map(lambda action: action(), actions))
 
 
 class LedgerShop(SharedShop):

@@ -2,7 +2,8 @@
 import re
 import unittest
 
-from ledger_shop import HELD, LedgerShop, together
+from ledger_shop import HELD, LedgerShop
+from shared_shop import together
 
 PAST = "2020-01-01T20:00"
 

@@ -2,7 +2,8 @@
 import unittest
 from functools import partial
 
-from ledger_shop import DIRECT, HELD, LedgerShop, together
+from ledger_shop import DIRECT, HELD, LedgerShop
+from shared_shop import together
 
 RACES = 12
 

@@ -1,9 +1,10 @@
 """Codes for discounts, hidden categories and presales."""
 import unittest
 
-from office_shop import OfficeShop, picked, together
+from office_shop import OfficeShop, picked
 from person import SHOW, Person, floor, outcome, places
 from program import eventually
+from shared_shop import together
 
 HIDDEN = {"name": "Members", "price": 5, "capacity": 10, "hidden": True}
 
@@ -98,7 +99,7 @@ class Codes(CodeShop):
         self.seller.does("POST", f"productions/{season['id']}/publish")
         code = self.code(percentOff=10, maxUses=3, productionId=season["id"])
         buyers = [self.person() for _ in range(20)]
-        answers = together([
+        answers = together(*[
             lambda buyer=buyer, date=date: self.order(buyer, date["id"])
             for buyer, date in zip(buyers, season["dates"] * 5)])
         self.assertEqual(sorted(map(outcome, answers)), ["201"] * 3 + ["400 code_used_up"] * 17)

@@ -1,9 +1,10 @@
 """Tax, booking fees, invoices and credit notes."""
 import unittest
 
-from office_shop import PERIOD, OfficeShop, picked, together
+from office_shop import PERIOD, OfficeShop, picked
 from person import SHOW, floor
 from program import eventually
+from shared_shop import together
 
 
 class Prices(OfficeShop):
@@ -85,7 +86,8 @@ class Documents(OfficeShop):
         low, high = (self.seller.publish(price=price, taxRate=rate)
                      for price, rate in ((10.7, 7), (11.9, 19)))
         self.restart({"payments.invoice_every": "0s"})
-        tickets = together([lambda show=show: self.ann.book(show)[0] for show in [low, high] * 6])
+        tickets = together(*[lambda show=show: self.ann.book(show)[0]
+                             for show in [low, high] * 6])
         self.ben.cancel(self.ben.hold(low))
         self.assertEqual(picked(self.seller.does("GET", f"seller/tax-report?{PERIOD}"),
                                 "pending", "test"), [True, []])

@@ -2,7 +2,6 @@
 import csv
 import datetime
 import io
-from concurrent.futures import ThreadPoolExecutor
 
 from mail_server import text_in
 from person import SHOW, places
@@ -11,11 +10,6 @@ from shared_shop import SharedShop
 
 TODAY = datetime.datetime.now(datetime.UTC).date()
 PERIOD = f"from={TODAY - datetime.timedelta(1)}&to={TODAY + datetime.timedelta(1)}"
-
-
-def together(actions):
-    with ThreadPoolExecutor(len(actions)) as pool:
-        return list(pool.map(lambda action: action(), actions))
 
 
 def picked(record, *names):
