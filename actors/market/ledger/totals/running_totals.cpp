@@ -37,12 +37,14 @@ Answered<std::invoke_result_t<Read, const RunningTotals::Followed&>> RunningTota
 
 Answered<void> RunningTotals::read_log(ShardNumber shard, Followed& followed) const {
   constexpr std::size_t page = 1'024;
+  const std::uint64_t holdings = journal_.holdings_version();
   const Offset end = journal_.shard_end(shard);
-  if (followed.next > 0) {
+  if (followed.next > 0 && followed.holdings != holdings) {
     const auto last = journal_.read_shard(shard, followed.next - 1, 1);
     if (!last) return failed_with(Failure::unavailable);
     if (last->empty() || last->front().time != followed.last_time) followed = Followed{};
   }
+  followed.holdings = holdings;
   for (std::size_t read = 0; followed.next < end; read += page) {
     if (read >= records_per_read_max) return failed_with(Failure::overloaded);
     const auto records = journal_.read_shard(shard, followed.next, page);

@@ -48,7 +48,8 @@ class RunningTotals {
   };
   struct Followed {
     Offset next = 0;
-    CommitStamp last_time = 0;  // of the record before it, to notice a log that was replaced
+    CommitStamp last_time = 0;   // of the record before it, to notice a log that was replaced
+    std::uint64_t holdings = 0;  // the version at that check; only a dropped log is replaced
     ShardTotals totals;
     ContactIndex contacts;
     std::map<OrderId, Unopened> unopened;
