@@ -69,8 +69,11 @@ std::string Goal::left_to_join(const NodeSeen& node, const ClusterSeen& seen) {
   const std::string name = name_of(node_);
   if (node.applied < *entries_)
     return name + " has " + some_of(node.applied, *entries_) + " log entries";
-  if (node.state == "learner" || (node.state != "joining" && node.votes_in == seen.shards))
-    return {};
+  if (node.state == "learner") return {};
+  if (node.state != "joining" && node.votes_in == seen.shards)
+    return seen.moving == 0
+               ? ""
+               : some_of(seen.moving, seen.shards) + " shards are changing their voters";
   return name + " is joining, and votes in " + some_of(node.votes_in, seen.shards) + " shards";
 }
 

@@ -106,10 +106,16 @@ ShardReport Replicator::report_on(ShardNumber shard) const {
           has_applied(replica, std::max<LogIndex>(group.applied_earlier[0], 1)))
         report.current.set(node_of(replica));
   if (group.change) return report;
+  const auto has_stored = [&](ReplicaId voter) { return has_applied(voter, group.config_index); };
+  report.is_confirmed = std::ranges::all_of(members.voters, has_stored);
+  // A voter elects by the configuration that it has applied. Until it has the last change, the loss
+  // of this leader could leave it without a quorum, so the move is not finished.
+  const bool is_known = std::ranges::all_of(members.voters, [&](ReplicaId voter) {
+    return has_stored(voter) || !reports_.is_connected(node_of(voter));
+  });
   report.is_on_target =
+      is_known &&
       is_on_target(members, map_.is_placed() ? target_replicas(map_, shard, members) : replicas_);
-  report.is_confirmed = std::ranges::all_of(
-      members.voters, [&](ReplicaId voter) { return has_applied(voter, group.config_index); });
   return report;
 }
 

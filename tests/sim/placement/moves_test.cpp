@@ -226,6 +226,29 @@ TEST_CASE("a disk that is lost during moves is repaired by replacing or removing
     });
 }
 
+TEST_CASE(
+    "a shard survives the loss of its leader as soon as that reports its repair as finished") {
+  check_seeds(4, 4, [](MovingCluster& cluster) {
+    constexpr ShardNumber shard = 1;
+    cluster.settle();
+    const NodeNumber lost = nodes_in(target_of(cluster.metadata(), shard)).back();
+    cluster.destroy(lost);
+    cluster.command({What::replace, lost});
+    NodeNumber leader = 0;
+    cluster.await("the repair", [&] {
+      leader = cluster.leader_of(shard);
+      if (leader == 0) return false;
+      const ClusterFacts facts{cluster.at(leader).node->runtime().directory.view()->shards};
+      if (shard_health(cluster.metadata(), facts)[shard].is_moving) return false;
+      CHECK(facts.shards[shard].is_confirmed);
+      return true;
+    });
+    cluster.crash(only(leader), 10'000);
+    cluster.pass(8'000);
+    CHECK(cluster.leader_of(shard) != 0);
+  });
+}
+
 TEST_CASE("random commands under random faults lose nothing, and every move ends") {
   check_seeds(12, 3, chaos);
 }
