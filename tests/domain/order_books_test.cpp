@@ -397,6 +397,24 @@ TEST_CASE("after a refused reversal, the order learns what an unanswered one too
   CHECK(sale.paid().books.value().reverse_again_at > sale.now);
 }
 
+TEST_CASE("a seller's refund whose reversal got no answer does not wait out earlier refusals") {
+  Sale sale{Payouts::direct};
+  auto advance = sale.request({}, /*by_operator=*/true);
+  advance.amount = Money{4'000};
+  sale.run(sale.request());
+  sale.gateway_refuses();
+  sale.run(Order::FinishClearing{});
+  sale.run(advance);
+  sale.refund_is(Refund::Status::succeeded);
+  for (int refusals = 0; refusals < 8; ++refusals) sale.gateway_refuses(Endpoint::reverse_transfer);
+  CHECK(sale.remind(1'000).empty());
+
+  CHECK(is_only(sale.run(sale.request()), Endpoint::reverse_transfer, 10'000));
+  CHECK(is_only(sale.remind(1'000), Endpoint::reverse_transfer, 10'000));
+  sale.gateway_refuses(Endpoint::reverse_transfer);
+  CHECK(sale.last().failure == refund_not_covered);
+}
+
 TEST_CASE("a refund that is sent again after a bounce does not void a free ticket") {
   Sale sale{Payouts::held, {10'000, 0}};
   sale.run(sale.request({seat(0)}));

@@ -40,10 +40,12 @@ void await_stories(Shop& shop) {
   const TimeMs end = shop.now() + patience_ms;
   while (!has_ended(shop) && (shop.client.stories() > 0 || shop.bank.unfinished() > 0)) {
     if (shop.now() > end) {
-      std::string busy;
+      Finding stall{"progress", "somebody never got an answer"};
       for (const Sale* sale : shop.first_sales)
-        if (sale->is_busy) busy += shop.notes[sale->id];
-      shop.expect(false, "progress", "somebody never got an answer" + busy);
+        if (sale->is_busy) stall.what += shop.notes[sale->id];
+      shop.client.start(explain(shop, stall));
+      pass(shop, retry_round_ms);
+      return shop.expect(false, stall.check, stall.what);
     }
     shop.tick();
   }

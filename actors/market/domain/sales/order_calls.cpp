@@ -30,6 +30,15 @@ bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& ca
   return call.payment.books && (is_unasked || (earlier && earlier->find_refund(call.refund)));
 }
 
+// A seller's request suspends its tickets until the reversal is answered, so it does not wait out
+// earlier refusals. The next refusal ends it.
+bool pauses_reversal(const Order::Payment& payment, TimeMs now) {
+  return payment.books && now < payment.books->reverse_again_at.value_or(0) &&
+         std::ranges::none_of(payment.refunds, [](const Refund& refund) {
+           return refund.awaits_cover && refund.origin == Refund::Origin::seller && !refund.attempt;
+         });
+}
+
 }  // namespace
 
 void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
@@ -71,8 +80,7 @@ std::vector<Order::Event> doubt_dropped_reversals(const Order::State& before,
 
 void add_retries(const Order::State& order, TimeMs now, std::vector<Order::Effect>& out) {
   for (auto& call : writes_due(order, now)) {
-    if (call.endpoint == GatewayEndpoint::reverse_transfer && call.payment.books &&
-        now < call.payment.books->reverse_again_at.value_or(0))
+    if (call.endpoint == GatewayEndpoint::reverse_transfer && pauses_reversal(call.payment, now))
       continue;
     if (call.endpoint == GatewayEndpoint::confirm_intent)
       call.endpoint = GatewayEndpoint::retrieve_intent;
