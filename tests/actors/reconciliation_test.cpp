@@ -169,6 +169,13 @@ TEST_CASE_FIXTURE(Sale, "a reversal that the order has missed is found") {
     move(LedgerAccount::transfers, 500).transfer = records.back();
     records.clear();
   }
+  SUBCASE("during a refund that reverses nothing") {
+    payment.refunds = {{.amount = price, .at = 6'000}};
+    CHECK(differences(7'000) == "transfer_mismatch");
+    payment.refunds.front().reverses_transfer = true;
+    CHECK(differences(7'000) == "");
+    payment.refunds.clear();
+  }
   SUBCASE("if the payment came too late and bought nothing") {
     payment.status = Order::PaymentStatus::refunded;
     add(Kind::refund, price);

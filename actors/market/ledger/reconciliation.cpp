@@ -138,7 +138,11 @@ struct PaymentComparison {
       reversed = converted->reversed_of(order.total());
     }
     // A refund in flight may or may not have reversed its part.
-    if (reversed != due && !is_refunding())
+    const bool may_reverse =
+        !payment.books || std::ranges::any_of(payment.refunds, [](const Refund& refund) {
+          return refund.status == Refund::Status::requested && refund.reverses_transfer;
+        });
+    if (reversed != due && !(is_refunding() && (may_reverse || reversed < due)))
       report("transfer_mismatch", record.id, "the reversed amount is " + scope.both(reversed, due));
   }
 

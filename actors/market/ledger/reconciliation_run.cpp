@@ -37,19 +37,6 @@ void append(PaymentDifferences& all, const PaymentDifferences& more) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
-// Whether another reading could still give the order news. One that never can must not keep a
-// restored shop waiting.
-bool can_catch_up(const GatewayLedger& ledger, const PaymentDifferences& left) {
-  const auto is_anomaly = [](const PaymentDifference& each) { return each.kind == "anomaly"; };
-  const auto is_news = [&](const PaymentDifference& each) {
-    return (each.kind == "refund_mismatch" || each.kind == "dispute_mismatch" ||
-            each.kind == "charge_without_sale") &&
-           ledger.find(each.gateway_id);
-  };
-  return std::none_of(left.begin(), left.end(), is_anomaly) &&
-         std::any_of(left.begin(), left.end(), is_news);
-}
-
 // An order reads its charge only when it owes something, and its transfer only to reverse it.
 std::vector<Order::Observe> unread_news(const GatewayLedger& ledger, const Order::State& order,
                                         const Order::Payment& payment) {
@@ -66,6 +53,22 @@ std::vector<Order::Observe> unread_news(const GatewayLedger& ledger, const Order
   if (reversed > reversed_of(payment) && reversed <= order.total())
     news.push_back({payment.id, GatewayEndpoint::reverse_transfer, ReversalReport{reversed}});
   return news;
+}
+
+// Whether another reading could still give the order news. One that never can must not keep a
+// restored shop waiting.
+bool can_catch_up(const GatewayLedger& ledger, const Order::State& order,
+                  const PaymentDifferences& left) {
+  const auto is_anomaly = [](const PaymentDifference& each) { return each.kind == "anomaly"; };
+  const auto is_news = [&](const PaymentDifference& each) {
+    const Order::Payment* payment = order.find_payment(each.payment);
+    if (payment && payment->books && !unread_news(ledger, order, *payment).empty()) return true;
+    return (each.kind == "refund_mismatch" || each.kind == "dispute_mismatch" ||
+            each.kind == "charge_without_sale") &&
+           ledger.find(each.gateway_id);
+  };
+  return std::none_of(left.begin(), left.end(), is_anomaly) &&
+         std::any_of(left.begin(), left.end(), is_news);
 }
 
 class Run {
@@ -264,7 +267,7 @@ class Run {
     if (!order) return tl::unexpected{order.error()};
     const PaymentDifferences left = ledger.compare(id, *order->state);
     for (auto& difference : confirmed) difference.repaired = !difference.is_in(left);
-    if (!is_read && can_catch_up(ledger, left)) is_caught_up_ = false;
+    if (!is_read && can_catch_up(ledger, *order->state, left)) is_caught_up_ = false;
     append(status_.differences, confirmed);
     return {};
   }

@@ -1,7 +1,7 @@
 // A restored backup lacks what happened at Stripe after it was taken. Reconciliation catches up.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { CurrentUser, Ledger, SellerBalance } from '../../src/lib/schema';
-import { find, type Intent } from '../stripe/objects';
+import { find, type Intent, type Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
 import { Inbox } from '../support/mail';
 import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
@@ -68,6 +68,24 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expectBooksAgree(shop);
     expect(balances()).toEqual([-10000, -20000, 28500, 1500]);
   });
+});
+
+test('a restore does not end while a reversed transfer could not be recorded', async () => {
+  const shop = await openShop({ settings: payoutSettings('direct') });
+  const { ledger, faults } = shop.stripe;
+  const { first, buy } = await Parties.gather(shop);
+  await buy(first);
+  const restore = await shop.backUp();
+  ledger.reverse([...ledger.transfers.values()][0] as Transfer, { amount: 2000, refund_application_fee: true });
+  await restore();
+
+  faults.set('GET /v1/refunds', (execute, { params }) => ('created' in params ? execute() : errorReply(500, 'api_error')));
+  expect((await recover(shop)).output).toContain('transfer_mismatch');
+  expect(await isWaiting(shop)).toBe(true);
+  faults.clear();
+  await recover(shop);
+  expect(await isWaiting(shop)).toBe(false);
+  await expectBooksAgree(shop);
 });
 
 test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
