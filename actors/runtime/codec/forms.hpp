@@ -35,6 +35,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <limits>
 #include <optional>
 #include <string>
@@ -84,11 +85,13 @@ inline void get(ByteReader& in, std::string& value) { value = in.text(); }
 
 template <std::size_t Size>
 void put(ByteWriter& out, const std::array<std::uint8_t, Size>& bytes) {
-  for (const std::uint8_t byte : bytes) out.u8(byte);
+  out.raw({reinterpret_cast<const char*>(bytes.data()), Size});
 }
 template <std::size_t Size>
 void get(ByteReader& in, std::array<std::uint8_t, Size>& bytes) {
-  for (std::uint8_t& byte : bytes) byte = in.u8();
+  bytes = {};
+  if (const std::string_view raw = in.raw(Size); !raw.empty())
+    std::memcpy(bytes.data(), raw.data(), Size);
 }
 
 template <class Tag>
