@@ -91,7 +91,7 @@ usher_layer(usher_service FOLDERS service service/cluster service/process
             LINK usher_runtime usher_links usher_front dep_cli)
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
-                 dep_yaml)
+                 dep_yaml dep_cmark dep_zlib)
 foreach(layer IN ITEMS base log consensus persistence runtime subscriptions mailer front service)
   usher_units(usher_${layer} "all=.")
 endforeach()

@@ -2251,6 +2251,98 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/picture:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getShowPicture
+      summary: The show's picture.
+      parameters:
+        - {name: size, in: query, schema: {type: string, enum: [large, small], default: large}}
+        - {name: v, in: query, description: 'Names the present picture, for caches. The paths in `picture` have it.', schema: {type: string}}
+      responses:
+        '200':
+          description: The picture.
+          content:
+            image/jpeg:
+              schema: {type: string, format: binary}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [shows]
+      operationId: setShowPicture
+      summary: Upload the show's picture.
+      description: |
+        The body is a JPEG, PNG or WebP file, whatever its `Content-Type`. More than 20 MiB or 70
+        megapixels get 413 `picture_too_large`. Another format gets 415 and a damaged file 400, both
+        with `invalid_picture`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The show.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [shows]
+      operationId: removeShowPicture
+      summary: Remove the show's picture.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '200':
+          description: The show.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/resales:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: listShowResales
+      summary: The show's tickets that their holders offer, the cheapest first.
+      responses:
+        '200':
+          description: At most 1,000 offers. The list may be a second old.
+          content:
+            application/json:
+              schema:
+                type: array
+                items: {$ref: '#/components/schemas/ShowResale'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/availability:
     parameters:
       - {$ref: '#/components/parameters/Id'}
@@ -3009,6 +3101,83 @@ paths:
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Production'}, {$ref: '#/components/schemas/SeatPreview'}, {$ref: '#/components/schemas/SeatColumns'}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/picture:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [productions]
+      operationId: getProductionPicture
+      summary: The production's picture, for members.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {name: size, in: query, schema: {type: string, enum: [large, small], default: large}}
+        - {name: v, in: query, description: 'Names the present picture, for caches. The paths in `picture` have it.', schema: {type: string}}
+      responses:
+        '200':
+          description: The picture.
+          content:
+            image/jpeg:
+              schema: {type: string, format: binary}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [productions]
+      operationId: setProductionPicture
+      summary: Upload the production's picture, which its dates share.
+      description: |
+        The body is a JPEG, PNG or WebP file, whatever its `Content-Type`. More than 20 MiB or 70
+        megapixels get 413 `picture_too_large`. Another format gets 415 and a damaged file 400, both
+        with `invalid_picture`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The production.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [productions]
+      operationId: removeProductionPicture
+      summary: Remove the production's picture.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '200':
+          description: The production.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -5880,6 +6049,9 @@ components:
         - `invalid_invoice_details`: The seller's invoice details are not valid, or are missing.
         - `invalid_message`: The message is not valid, or cannot be sent for this show.
         - `too_many_messages`: The show's quota of messages is used up.
+        - `picture_too_large`: The picture has too many bytes or pixels.
+        - `invalid_picture`: The file is damaged, or is not a JPEG, PNG or WebP picture.
+        - `pictures_unavailable`: The node cannot run libvips.
         - `idempotency_key_reused`: The key was used for another request.
         - `timed_out`: The request timed out before it was processed; nothing was done.
         - `overloaded`: The service is busy; nothing was done.
@@ -6477,6 +6649,25 @@ components:
         seats: {type: integer, description: 'Absent for general admission.'}
         available: {type: integer, description: 'Free places of its quota.'}
         accessible: {type: integer, description: 'The wheelchair and companion places among them, which have to be chosen. Absent if there are none.'}
+    Picture:
+      type: object
+      description: The paths of two JPEG files. They change when the picture does.
+      required: [large, small]
+      properties:
+        large: {type: string, description: 'Its longer side has at most 1,400 pixels.'}
+        small: {type: string, description: Its longer side has at most 640 pixels.}
+    ShowResale:
+      type: object
+      description: Order it with `ticketId`. A place without a seat has only the required fields.
+      required: [id, category, price]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        category: {type: string}
+        price: {type: number}
+        index: {type: integer, description: 'The position of the seat in the plan, from 0.'}
+        section: {type: string}
+        row: {type: string}
+        seat: {type: string}
     Show:
       type: object
       required: [id, version, userId, status, title, description, venue, organizer, timeZone, startsAt, startsAtUtc, saleOpensAt, saleOpensAtUtc, saleClosesAt, saleClosesAtUtc, limitPerBuyer, waitingRoom, resaleCapPercent, offerMinutes, seats, capacity, categories]
@@ -6487,6 +6678,8 @@ components:
         status: {$ref: '#/components/schemas/ShowStatus'}
         title: {type: string}
         description: {type: string}
+        descriptionHtml: {type: string, description: 'The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description.'}
+        picture: {$ref: '#/components/schemas/Picture'}
         venue: {type: string}
         organizer: {type: string}
         timeZone: {type: string}
@@ -6587,7 +6780,7 @@ components:
         problem: {type: string, description: For members. Why a change for all dates does not apply to it.}
     Production:
       type: object
-      description: The fields that are not required are for members.
+      description: The fields that are not required are for members, except `descriptionHtml` and `picture`.
       required: [id, userId, status, title, venue, timeZone, description, organizer, address, dates]
       properties:
         id: {$ref: '#/components/schemas/Id'}
@@ -6598,6 +6791,8 @@ components:
         timeZone: {type: string}
         description: {type: string}
         organizer: {type: string}
+        descriptionHtml: {type: string, description: As for a show.}
+        picture: {$ref: '#/components/schemas/Picture'}
         address: {type: string}
         doorsMinutesBefore: {type: [integer, 'null']}
         durationMinutes: {type: [integer, 'null']}
@@ -7579,5 +7774,11 @@ components:
                   type: [string, 'null']
                   description: The cursor for `after`, when there may be more.
             - {type: 'null'}
+        shows:
+          description: On the home page, enough of `GET /api/shows` for the first posters, with empty descriptions.
+          type: array
+          items: {$ref: '#/components/schemas/Show'}
+        show: {$ref: '#/components/schemas/Show', description: On the page of a show.}
+        production: {$ref: '#/components/schemas/Production', description: On the page of a production.}
         config: {$ref: '#/components/schemas/Config'}
         serverTime: {type: string, format: date-time}

@@ -56,7 +56,7 @@ run() {
     need demo
     folder=$PWD/build/demo-data
     arguments=(--set log.access=false "${arguments[@]}")  # it would bury the address and accounts
-    exec > >(python3 scripts/demo.py)
+    exec > >(python3 -B scripts/demo.py)
   fi
   exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$folder" \
     --set "mail.folder=$PWD/data-mail" "${page[@]}" "${arguments[@]}"

@@ -3,10 +3,13 @@ import datetime
 import json
 import random
 import signal
+import subprocess
 import sys
 import urllib.error
 import urllib.request
 from typing import Any
+
+from demo_posters import poster
 
 SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@example.com"
 PASSWORD = "demo-password"
@@ -26,12 +29,14 @@ class User:
             self.call("POST", "/users/signin", credentials)
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
-        """A string is sent as CSV, anything else as JSON."""
-        is_csv = isinstance(body, str)
-        data = None if body is None else (body if is_csv else json.dumps(body)).encode()
-        request = urllib.request.Request(
-            f"{self.address}/api{path}", data,
-            {"Content-Type": "text/csv" if is_csv else "application/json"}, method=method)
+        """A string is sent as CSV, bytes as a picture, and anything else as JSON."""
+        data, kind = body, "image/png"
+        if isinstance(body, str):
+            data, kind = body.encode(), "text/csv"
+        elif not isinstance(body, bytes):
+            data, kind = None if body is None else json.dumps(body).encode(), "application/json"
+        request = urllib.request.Request(f"{self.address}/api{path}", data, {"Content-Type": kind},
+                                         method=method)
         with self.opener.open(request, timeout=60) as response:
             return json.load(response)
 
@@ -59,34 +64,40 @@ def evening_in(days: int) -> str:
     return f"{datetime.date.today() + datetime.timedelta(days)}T19:30"
 
 
-def programme() -> list[tuple[dict[str, Any], str]]:
+def programme() -> list[tuple[dict[str, Any], str, str]]:
+    """Each has its details, its seats and the motif of its poster."""
     return [
         ({"title": "A Midsummer Night's Dream", "venue": "Riverside Theatre",
-          "description": "A comedy in five acts, with one interval.",
-          "startsAt": evening_in(14), "timeZone": "Europe/London",
+          "description": "Four lovers lose their way in a wood, and **nobody wakes up as they "
+                         "fell asleep**.\n\n- A comedy in five acts, with one interval\n"
+                         "- For everyone from ten years up",
+          "dates": [evening_in(days) for days in range(14, 20)], "timeZone": "Europe/London",
           "categories": [{"name": "Front", "price": 58}, {"name": "Stalls", "price": 42},
                          {"name": "Student", "price": 20, "sharesWith": "Stalls"},
-                         {"name": "Balcony", "price": 28}]}, theatre()),
+                         {"name": "Balcony", "price": 28}]}, theatre(), "forest"),
         ({"title": "Night at the Planetarium", "venue": "City Observatory",
           "startsAt": evening_in(21), "timeZone": "America/New_York",
           "categories": [{"name": "Adult", "price": 18, "capacity": 120},
-                         {"name": "Child", "price": 9, "sharesWith": "Adult"}]}, ""),
+                         {"name": "Child", "price": 9, "sharesWith": "Adult"}]}, "", "planets"),
         ({"title": "Open Rehearsal", "venue": "Music School", "limitPerBuyer": 4,
           "startsAt": evening_in(30), "timeZone": "Asia/Kolkata",
-          "categories": [{"name": "Entry", "price": 0, "capacity": 4}]}, ""),
+          "categories": [{"name": "Entry", "price": 0, "capacity": 4}]}, "", "keys"),
         ({"title": "The Arena Tour", "venue": "North Arena", "limitPerBuyer": 6,
           "startsAt": evening_in(60), "timeZone": "Europe/Berlin", "waitingRoom": True,
           "categories": [{"name": "Lower tier", "price": 89}, {"name": "Upper tier", "price": 59},
-                         {"name": "Standing", "price": 69, "capacity": 5000}]}, arena()),
+                         {"name": "Standing", "price": 69, "capacity": 5000}]}, arena(), "beams"),
     ]
 
 
 def sell_some_seats(audience: User, show: str) -> None:
     seats = audience.call("GET", f"/shows/{show}/seats")
-    for first in random.Random(1).sample(range(0, len(seats) - 3, 3), 16):
+    for number, first in enumerate(random.Random(1).sample(range(0, len(seats) - 3, 3), 16)):
         tickets = [seat["id"] for seat in seats[first:first + 3]]
         order = audience.call("POST", "/orders", {"ticketIds": tickets})
         audience.call("POST", "/payments", {"orderId": order["id"], "token": "tok_visa"})
+        if number < 3:
+            audience.call("GET", f"/orders/{order['id']}/tickets")  # waits until they are issued
+            audience.call("POST", f"/tickets/{tickets[0]}/resale", {"price": 20 + 2 * number})
 
 
 def fill(address: str) -> None:
@@ -95,13 +106,16 @@ def fill(address: str) -> None:
     selling = {show["title"] for show in seller.call("GET", "/shows/mine")
                if show["status"] == "on_sale"}
     is_sandbox = seller.call("GET", "/config")["gateway"] == "sandbox"
-    for details, seats in programme():
+    for details, seats, motif in programme():
         if details["title"] in selling:
             continue
-        show = seller.call("POST", "/shows", details)["id"]
+        kind = "/productions" if "dates" in details else "/shows"
+        made = seller.call("POST", kind, details)
+        path, show = f"{kind}/{made['id']}", made.get("dates", [made])[0]["id"]
         if seats:
-            seller.call("PUT", f"/shows/{show}/seats", seats)
-        seller.call("POST", f"/shows/{show}/publish")
+            seller.call("PUT", f"{path}/seats", seats)
+        seller.call("PUT", f"{path}/picture", poster(motif, details["title"]))
+        seller.call("POST", f"{path}/publish")
         if seats and is_sandbox and not details.get("waitingRoom"):
             sell_some_seats(User(address, AUDIENCE), show)
 
@@ -109,7 +123,7 @@ def fill(address: str) -> None:
 def open_demo(address: str) -> str:
     try:
         fill(address)
-    except OSError as error:
+    except (OSError, subprocess.CalledProcessError) as error:
         detail = error.read().decode() if isinstance(error, urllib.error.HTTPError) else ""
         return f"The demo shows could not be created: {error} {detail}"
     return (f"\nThe demo is ready: {address}/shows\n"

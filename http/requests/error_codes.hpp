@@ -135,5 +135,9 @@ inline constexpr ErrorCode invalid_contact{"invalid_contact"};
 inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
 inline constexpr ErrorCode invalid_message{"invalid_message"};
 inline constexpr ErrorCode too_many_messages{"too_many_messages"};
+// Pictures.
+inline constexpr ErrorCode picture_too_large{"picture_too_large"};
+inline constexpr ErrorCode invalid_picture{"invalid_picture"};
+inline constexpr ErrorCode pictures_unavailable{"pictures_unavailable"};
 
 }  // namespace usher::http::code

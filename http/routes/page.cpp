@@ -13,7 +13,9 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/shows/show_head.hpp"
 #include "http/views/json_views.hpp"
+#include "http/views/page_parts.hpp"
 #include "http/views/page_view.hpp"
 
 namespace usher::http {
@@ -27,11 +29,22 @@ constexpr std::string_view placeholder =
 constexpr std::string_view state_begin = R"(<script type="application/json" id="initial-state">)";
 constexpr std::string_view state_end = "</script>";
 
+// The first poster is the page's largest element, so it is fetched beside the scripts. Users' text
+// cannot pass for this field, because its quotes are escaped.
+std::string preload_of_poster(std::string_view state) {
+  constexpr std::string_view field = R"("small":")";
+  const auto at = state.find(field);
+  if (at == std::string_view::npos) return {};
+  state.remove_prefix(at + field.size());
+  return R"(<link rel="preload" as="image" fetchpriority="high" href=")" +
+         escaped_for_html(state.substr(0, state.find('"'))) + "\">";
+}
+
 // A free coroutine: what a lambda captures would not outlive its first suspension safely.
 asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, const Request& request,
                                           const std::string& index_html) {
   Response response;
-  response.body = index_html;
+  response.body = with_needed_parts(index_html, request);
   response.header("Content-Type", "text/html; charset=utf-8");
   response.header("Cache-Control", "private, no-store");  // it names who is signed in
   // What is for sale is asked for here as by any other request. Without it the page is whole, and
@@ -43,10 +56,12 @@ asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, cons
     const std::string state = co_await std::move(asking);
     std::string block{state_begin};
     block.append(state).append(state_end);
+    if (!request.query_param("q") && !request.query_param("from"))
+      block += preload_of_poster(state);
     response.body.replace(at, placeholder.size(), block);
   }
-  const auto begin = index_html.find(head_begin);
-  const auto end = index_html.find(head_end);
+  const auto begin = response.body.find(head_begin);
+  const auto end = response.body.find(head_end);
   if (begin < end && end < at) {  // before the state, so the places are still right
     auto asking = page_head(*context, request);
     const std::string head = co_await std::move(asking);
@@ -111,6 +126,9 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
   auto asking_who = current_session(context, request);
   const auto session = co_await std::move(asking_who);
 
+  auto asking_shows = first_shows(context, request);
+  const auto shows = co_await std::move(asking_shows);
+
   const auto scope = scope_of(context.history(), asked, "/api/tickets");
   const auto state = json_of([&](JsonWriter& json) {
     json.begin_object();
@@ -126,6 +144,7 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
     } else {
       json.null();
     }
+    if (shows) json.key(shows->name).raw(shows->json);
     json.key("config").raw(config_json(context.options));
     json.field("serverTime", iso_time(context.market.now()));
     json.end_object();

@@ -19,13 +19,14 @@ namespace {
 constexpr std::string_view shop = "Usher";
 constexpr std::string_view shop_title = "Tickets for sale";
 constexpr std::string_view shop_description = "Buy and sell tickets. What you see is for sale now.";
-constexpr std::string_view picture_path = "/card.png";  // web/public
+constexpr std::string_view shop_picture = "/card.png";  // web/public
 constexpr std::string_view tickets_path = "/tickets/";
 constexpr std::size_t title_length_max = 200;  // code points; no card shows more
 
 struct About {
   std::string title;
   std::string description;
+  std::string picture{shop_picture};
 };
 
 // The ticket that this address of the page is about.
@@ -73,7 +74,7 @@ std::string head(const Context& context, const About& about, const Request& requ
     for (auto at = path.find("%2F"); at != std::string::npos; at = path.find("%2F", at))
       path.replace(at, 3, "/");
     out += meta("property", "og:url", origin + path);
-    out += meta("property", "og:image", origin + std::string{picture_path});
+    out += meta("property", "og:image", origin + about.picture);
     out += meta("name", "twitter:card", "summary_large_image");
   }
   return out;
@@ -97,8 +98,9 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
   auto asking_show = show_head(context, request);
   const auto show = co_await std::move(asking_show);
   if (show) {
-    const About of_show{shortened(show->title), show->description};
-    co_return head(context, of_show, request) + show->script;
+    About about_show{shortened(show->title), show->description};
+    if (!show->picture.empty()) about_show.picture = show->picture;
+    co_return head(context, about_show, request) + show->script;
   }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {

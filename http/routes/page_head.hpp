@@ -13,8 +13,8 @@ namespace usher::http {
 
 struct Context;
 
-// <title> and <meta> elements: a ticket's own for /tickets/:id, else those of the shop. A ticket
-// that is not there, or cannot be read now, has the shop's.
+// <title> and <meta> elements: those of the ticket, show or production in the path, else the
+// shop's. One that is not there, or cannot be read now, has the shop's.
 [[nodiscard]] asio::awaitable<std::string> page_head(Context& context, const Request& request);
 
 // "https://tickets.example": server.public_url, or else from the request's Host. Empty when that is

@@ -73,8 +73,8 @@ class Node:
                 "Content-Type": "application/json", "Accept": "application/json",
                 **(headers or {})})
             response = connection.getresponse()
-            is_pdf = response.headers.get_content_type() == "application/pdf"
-            text = response.read().decode("latin-1" if is_pdf else "utf-8")
+            is_binary = response.headers.get_content_type() in ("application/pdf", "image/jpeg")
+            text = response.read().decode("latin-1" if is_binary else "utf-8")
             answer = Answer(response.status, response.headers, text)
         assert expect in (None, answer.status), f"{method} {path}: {answer.status} {answer.text}"
         return answer

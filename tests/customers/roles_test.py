@@ -5,6 +5,7 @@ import unittest
 from pathlib import Path
 
 from person import SHOW, floor, places
+from png import png
 from program import eventually
 from shared_shop import SharedShop
 from team import Team
@@ -139,6 +140,12 @@ class Roles(SharedShop):
                 f"set{name}SeatKind": (EDIT, fixed("POST", f"{path}/seat-kinds",
                                                    seat | {"kind": "wheelchair"})),
                 f"get{name}SeatMarks": (SALES, fixed("GET", f"{path}/seat-marks"))}
+        pictured = new("productions", SEASON) + "/picture"
+        self.send(owner, ("PUT", pictured, png()))
+        table["getProductionPicture"] = (SEE, fixed("GET", pictured))
+        for path, name in ((draft, "Show"), (season, "Production")):
+            table |= {f"set{name}Picture": (EDIT, fixed("PUT", f"{path}/picture", png())),
+                      f"remove{name}Picture": (EDIT, fixed("DELETE", f"{path}/picture"))}
         return table | self.office_requests(fixed)
 
     def office_requests(self, fixed):

@@ -114,7 +114,7 @@ void check_route(Request request) {
   static const Router router = make_router();
   const auto match = router.match(request);
   // Only the upload routes get the larger limit on their bodies.
-  if (is_seat_upload(request.method, request.target))
+  if (is_show_upload(request.method, request.target))
     demand(match.pattern == seats_route || match.pattern == model_route);
   const auto given = segments(request.path);
   for (const auto route : routes)

@@ -45,8 +45,8 @@ class Call:
             response = connection.getresponse()
             if response.headers.get_content_type() == "text/event-stream":
                 return Answer(response.status, response.headers, self.first_event(response))
-            is_pdf = response.headers.get_content_type() == "application/pdf"
-            text = response.read().decode("latin-1" if is_pdf else "utf-8")
+            is_binary = response.headers.get_content_type() in ("application/pdf", "image/jpeg")
+            text = response.read().decode("latin-1" if is_binary else "utf-8")
             return Answer(response.status, response.headers, text)
 
     def first_event(self, response):

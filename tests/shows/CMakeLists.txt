@@ -2,7 +2,8 @@
 # Debian's Python has aiosmtpd, which ../customers/shared_shop.py needs.
 if(TARGET usher)
   set(helpers ${CMAKE_SOURCE_DIR}/tests/compat:${CMAKE_SOURCE_DIR}/tests/customers)
-  foreach(name changes date_and_venue held_seats imports pinned_version productions selling takedown)
+  foreach(name changes date_and_venue held_seats imports pictures pinned_version productions selling
+               storefront takedown)
     add_test(NAME shows_${name}
              COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
     set_tests_properties(shows_${name} PROPERTIES TIMEOUT 300

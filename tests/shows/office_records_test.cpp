@@ -41,6 +41,9 @@ TEST_CASE("codes and documents and messages match their golden files") {
   check_documents(read);
   const ShowMessage message{MessageId{order.bytes()}, "Parking", "Closed", 1};
   check_golden_event<Show>(folder, "announced", Show::Announced{message}, read);
+  const StoredPicture picture{"0a1b", ShowId{order.bytes()}, true, 7};
+  check_golden_event<Show>(folder, "picture_set", Show::PictureSet{picture, {"large", "small"}},
+                           read);
   check_all_read(folder, read);
 }
 

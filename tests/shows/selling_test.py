@@ -213,11 +213,12 @@ class Selling(ShopTest):
     def test_the_demo_fills_a_shop_once(self):
         for _ in range(2):
             with self.program.serve("demo", SMALL) as self.node:
-                output = subprocess.check_output([sys.executable, ROOT / "scripts/demo.py"],
+                output = subprocess.check_output([sys.executable, "-B", ROOT / "scripts/demo.py"],
                                                  input=self.node.log(), text=True)
                 self.assertIn("The demo is ready", output)
                 shows = self.node.get("/api/shows").json
-                self.assertEqual([show["status"] for show in shows], ["on_sale"] * 4)
+                self.assertEqual([(show["status"], "picture" in show) for show in shows],
+                                 [("on_sale", True)] * 9)
                 self.id = shows[0]["id"]
                 self.buyer = self.sign_up(self.node, f"guest{self.node.process.pid}")
                 self.assertEqual(self.order(Stalls=4)["total"], 168)

@@ -4,6 +4,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/shows/production.hpp"
 #include "actors/market/search/show_entry.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -29,13 +30,34 @@ void Hosted<Show>::explain(Refusal& refusal, const Show::State* show,
     refusal.detail = Show::objection(show, command);
 }
 
-std::optional<std::string> read_plan_piece(const Journal& journal, const ShowId& id,
-                                           Version version) {
+template <class A>
+static std::optional<typename A::Event> stored_event(const Journal& journal,
+                                                     const typename A::Key& id, Version version) {
   const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(id.slot());
   const auto records = journal.read_stream(shard, stream_of(id), version - 1, 1);
   if (!records || records->empty()) return std::nullopt;
   const Record& record = records->front();
-  auto event = decode_event<Show>(record.type, record.schema, record.payload);
+  auto event = decode_event<A>(record.type, record.schema, record.payload);
+  if (!event) return std::nullopt;
+  return *std::move(event);
+}
+
+std::optional<Show::Event> read_show_event(const Journal& journal, const ShowId& id,
+                                           Version version) {
+  return stored_event<Show>(journal, id, version);
+}
+
+std::optional<Show::Event> read_show_event(const Journal& journal, const ProductionId& id,
+                                           Version version) {
+  auto event = stored_event<Production>(journal, id, version);
+  auto* changed = event ? std::get_if<Production::Changed>(&*event) : nullptr;
+  if (!changed) return std::nullopt;
+  return std::move(changed->change);
+}
+
+std::optional<std::string> read_plan_piece(const Journal& journal, const ShowId& id,
+                                           Version version) {
+  auto event = read_show_event(journal, id, version);
   auto* piece = event ? std::get_if<Show::PlanPieceStored>(&*event) : nullptr;
   if (!piece) return std::nullopt;
   return std::move(piece->bytes);

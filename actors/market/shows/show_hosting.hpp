@@ -21,6 +21,10 @@ struct Hosted<Show> : HostedPlainly<Show> {
 };
 
 // Both block on the disk, need the show's shard, and return nullopt if it cannot be read.
+[[nodiscard]] std::optional<Show::Event> read_show_event(const Journal& journal, const ShowId& id,
+                                                         Version version);
+[[nodiscard]] std::optional<Show::Event> read_show_event(const Journal& journal,
+                                                         const ProductionId& id, Version version);
 [[nodiscard]] std::optional<std::string> read_plan_piece(const Journal& journal, const ShowId& id,
                                                          Version version);
 // The plan's category numbers are the show's. A show without seats has an empty plan.

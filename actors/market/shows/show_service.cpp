@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
 #include "actors/market/search/show_entry.hpp"
@@ -174,6 +176,45 @@ struct PlanPiece {
   }
 };
 
+struct Resales {
+  static constexpr QueryId id = QueryNumber::show_resales;
+  using Item = TicketRow;
+  ShowId show;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return {node.runtime().lists, "resales", ShowService::resales_max, keys_ascending,
+            node.runtime().shards.shard_of(show.slot())};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    RunningTotals* totals = static_cast<const MarketGauges&>(node.runtime().gauges).totals;
+    auto rows = totals->resales_of(show, ShowService::resales_max);
+    if (!rows) return tl::unexpected{rows.error()};
+    for (const Item& row : *rows) scan.add_entry(raw_key(row.id));
+    return Page<Item>{*std::move(rows), {}};
+  }
+};
+
+struct Picture {
+  static constexpr QueryId id = QueryNumber::picture;
+  using Item = PictureFiles;
+  StoredPicture wanted;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return {node.runtime().lists, "pictures", 1, keys_ascending,
+            node.runtime().shards.shard_of(wanted.owner.slot())};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    auto event =
+        wanted.is_in_production
+            ? read_show_event(node.journal(), ProductionId{wanted.owner.bytes()}, wanted.version)
+            : read_show_event(node.journal(), wanted.owner, wanted.version);
+    auto* set = event ? std::get_if<Show::PictureSet>(&*event) : nullptr;
+    if (!set || set->picture != wanted) return failed_with(Failure::unavailable);
+    scan.add_entry({});
+    return Page<Item>{{std::move(set->files)}, {}};
+  }
+};
+
 struct PlanRead {
   RemoteQueries& queries;
   const ListReaders& readers;
@@ -199,7 +240,7 @@ void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers) {
   using namespace show_query;
-  define_lists<Search, OfSeller, Tickets, PlanPiece>(queries, readers);
+  define_lists<Search, OfSeller, Tickets, PlanPiece, Resales, Picture>(queries, readers);
 }
 
 void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
@@ -239,6 +280,20 @@ void ShowService::shows_of(UserId seller, PageRequest page, Callback<Page<ShowRo
 
 void ShowService::tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const {
   run_list(queries_, readers_, show_query::Tickets{id, std::move(page)}, std::move(done));
+}
+
+void ShowService::resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(std::vector<TicketRow>{});
+  run_list(queries_, readers_, show_query::Resales{id}, rows_only<TicketRow>(std::move(done)));
+}
+
+void ShowService::picture_files(StoredPicture picture, Callback<PictureFiles> done) const {
+  run_list(queries_, readers_, show_query::Picture{std::move(picture)},
+           [done = std::move(done)](Answered<Page<PictureFiles>> page) {
+             if (!page) return done(tl::unexpected{page.error()});
+             if (page->rows.empty()) return done(failed_with(Failure::unavailable));
+             done(std::move(page->rows.front()));
+           });
 }
 
 void ShowService::plan_bytes(ShowId id, const Show::StoredPlan& plan,

@@ -8,12 +8,13 @@
 
 namespace usher::http {
 
-bool is_seat_upload(std::string_view method, std::string_view target) {
-  constexpr std::string_view suffix = "/seats";
+bool is_show_upload(std::string_view method, std::string_view target) {
   constexpr std::size_t id_size = 2 * ShowId::size;
   if (method != "PUT") return false;
   std::string_view path = target.substr(0, target.find('?'));
   if (path.ends_with('/')) path.remove_suffix(1);
+  const std::string_view last = path.substr(path.rfind('/') + 1);
+  const std::string_view suffix = equal_without_case(last, "picture") ? "/picture" : "/seats";
   const auto is_under = [&](std::string_view prefix) {
     return path.size() == prefix.size() + id_size + suffix.size() &&
            equal_without_case(path.substr(0, prefix.size()), prefix) &&

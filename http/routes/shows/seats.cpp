@@ -5,9 +5,11 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/shows/show_control.hpp"
+#include "http/front/accept.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
+#include "http/views/compression.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/shows/seat_view.hpp"
 
@@ -18,15 +20,19 @@ namespace {
 constexpr DurationMs availability_age_ms_max = 500;
 constexpr std::size_t availability_cache_bytes_max = 16 * 1024 * 1024;
 constexpr std::size_t plan_cache_bytes_max = 64 * 1024 * 1024;
+constexpr std::size_t compressed_plan_bytes_min = 2'048;
 
 struct LoadedPlan {
   SeatPlan plan;
   std::string json;
   std::string etag;
+  std::string gzip;  // empty for a small plan
+  std::string gzip_etag;
 
   [[nodiscard]] std::size_t bytes() const {
     constexpr std::size_t overhead = 16'384;
-    return overhead + 2 * json.size() + plan.seats.capacity() * sizeof(SeatPlan::Seat);
+    return overhead + 2 * json.size() + gzip.size() +
+           plan.seats.capacity() * sizeof(SeatPlan::Seat);
   }
 };
 using Plans = SharedReads<LoadedPlan>;
@@ -41,6 +47,8 @@ Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
     for (std::string& name : loaded->plan.categories) name = show.state->plan.category_for(name);
     loaded->json = plan_json(show.id, loaded->plan);
     loaded->etag = content_etag(loaded->json);
+    if (loaded->json.size() >= compressed_plan_bytes_min) loaded->gzip = gzipped(loaded->json);
+    loaded->gzip_etag = content_etag(loaded->gzip);
   };
   const std::string client = "seating plans";
   const auto ran = co_await compute_on_worker(call.market, client, render);
@@ -68,8 +76,15 @@ asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, PlanOwner owner
   const auto plan = co_await std::move(loading);
   if (!plan) co_return problem(plan.error());
   auto response = json_response(200, {});
-  response.shared_body = std::shared_ptr<const std::string>(*plan, &(*plan)->json);
-  response.header("ETag", (*plan)->etag);
+  const LoadedPlan& loaded = **plan;
+  const bool compresses =
+      !loaded.gzip.empty() &&
+      accept_names(request.headers.find("Accept-Encoding").value_or(""), "gzip");
+  response.shared_body =
+      std::shared_ptr<const std::string>(*plan, compresses ? &loaded.gzip : &loaded.json);
+  response.header("ETag", compresses ? loaded.gzip_etag : loaded.etag);
+  if (!loaded.gzip.empty()) response.header("Vary", "Accept-Encoding");
+  if (compresses) response.header("Content-Encoding", "gzip");
   if (owner.is_show && show->state->was_published && !show->state->is_taken_down)
     response.header("Cache-Control", "public, max-age=3600");
   co_return response;

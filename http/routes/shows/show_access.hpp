@@ -51,8 +51,8 @@ using ShowLookup = tl::expected<FoundShow, Response>;
 [[nodiscard]] asio::awaitable<void> name_organizer(Context& context, UserId seller,
                                                    Show::Details& details);
 
-// What has a seating plan: a show, or the model of a production, which then has the production's
-// id.
+// What has a seating plan and a picture: a show, or the model of a production, which then has the
+// production's id.
 struct PlanOwner {
   asio::awaitable<ShowLookup> (*visible)(Context&, const Request&);
   asio::awaitable<ShowLookup> (*own)(Context&, const Request&, Action);
@@ -86,11 +86,17 @@ extern const PlanOwner of_production;
 [[nodiscard]] std::string show_page_url(const Context& context, const Request& request,
                                         const ShowId& id);
 
+// Enough of the public list to draw the home page's first posters. Empty if it cannot be read.
+[[nodiscard]] asio::awaitable<std::string> first_posters_json(Context& context,
+                                                              const Request& request);
+
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);
 void add_seat_import_routes(Routes& routes);
 void add_show_sales_routes(Routes& routes);
 void add_seat_mark_routes(Routes& routes);
 void add_production_routes(Routes& routes);
+void add_picture_routes(Routes& routes);
+void add_show_resale_routes(Routes& routes);
 
 }  // namespace usher::http

@@ -1,18 +1,53 @@
 #include "http/routes/shows/show_head.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
+#include "http/routes/page_head.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/page_view.hpp"
 
 namespace usher::http {
+namespace show_pages {
+namespace {
+
+std::optional<ShowId> id_under(std::string_view prefix, const Request& request) {
+  const std::string_view path = trimmed(request.path, "/");
+  if (!equal_without_case(path.substr(0, prefix.size()), prefix)) return std::nullopt;
+  return ShowId::parse(path.substr(prefix.size()));
+}
+
+// What the API would answer to this visitor, or empty.
+asio::awaitable<std::string> json_from(PlanOwner owner, Context& context, Request request,
+                                       ShowId id) {
+  request.method = "GET";
+  request.path_params.assign(1, {"id", id.hex()});
+  auto answering = owner.get(context, request);
+  Response response = co_await std::move(answering);
+  if (response.status != 200) response.body.clear();
+  co_return std::move(response.body);
+}
+
+ShowHead head_in(const std::string& production_json) {
+  const auto production = nlohmann::json::parse(production_json);
+  return {production.at("title"),
+          production.at("venue"),
+          production.value(nlohmann::json::json_pointer{"/picture/large"}, ""),
+          {}};
+}
+
+}  // namespace
+}  // namespace show_pages
 
 asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Request& request) {
-  constexpr std::string_view prefix = "shows/";
-  const std::string_view path = trimmed(request.path, "/");
-  if (!equal_without_case(path.substr(0, prefix.size()), prefix)) co_return std::nullopt;
-  const auto id = ShowId::parse(path.substr(prefix.size()));
+  if (const auto production = show_pages::id_under("productions/", request)) {
+    auto asking = show_pages::json_from(of_production, context, Request{}, *production);
+    const std::string json = co_await std::move(asking);
+    if (!json.empty()) co_return show_pages::head_in(json);
+  }
+  const auto id = show_pages::id_under("shows/", request);
   if (!id) co_return std::nullopt;
   auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto seen = co_await std::move(reading);
@@ -22,11 +57,29 @@ asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Reque
   auto counting = read_allocation(context, show, Allocator::ReadAvailability{});
   const auto counts = co_await std::move(counting);
   const ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
-  const std::string schema = show_schema_json(view, show_page_url(context, request, *id));
+  const std::string schema = show_schema_json(view, origin_of(context, request));
   const Show::Details& details = show.state->details;
+  const std::string picture = details.picture ? picture_path(*id, *details.picture) : "";
   co_return ShowHead{
       details.title, details.venue + ", " + readable_time(details.starts_at, details.time_zone),
-      "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>"};
+      picture, "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>"};
+}
+
+asio::awaitable<std::optional<FirstShows>> first_shows(Context& context, const Request& request) {
+  const auto show = show_pages::id_under("shows/", request);
+  const auto id = show ? show : show_pages::id_under("productions/", request);
+  FirstShows first;
+  if (id) {
+    first.name = show ? "show" : "production";
+    auto asking = show_pages::json_from(show ? of_show : of_production, context, request, *id);
+    first.json = co_await std::move(asking);
+  } else if (request.path == "/" || request.path == "/shows") {
+    first.name = "shows";
+    auto asking = first_posters_json(context, request);
+    first.json = co_await std::move(asking);
+  }
+  if (first.json.empty()) co_return std::nullopt;
+  co_return first;
 }
 
 }  // namespace usher::http

@@ -1,4 +1,4 @@
-// What the page of a show tells crawlers.
+// What the page of a show or of a production tells crawlers, and the shows of a page's first view.
 #pragma once
 
 #include <optional>
@@ -11,11 +11,22 @@ namespace usher::http {
 struct ShowHead {
   std::string title;
   std::string description;
-  std::string script;  // an HTML element with schema.org data
+  std::string picture;  // its path, or empty
+  std::string script;   // an HTML element with schema.org data, or empty
 };
 
-// nullopt unless the path is /shows/:id of a published show that can be read now.
+// nullopt unless the path is /shows/:id or /productions/:id, and that is public and can be read
+// now.
 [[nodiscard]] asio::awaitable<std::optional<ShowHead>> show_head(Context& context,
                                                                  const Request& request);
+
+// A field of the page's initial state.
+struct FirstShows {
+  std::string name;
+  std::string json;
+};
+// nullopt if this page has none, or they cannot be read now.
+[[nodiscard]] asio::awaitable<std::optional<FirstShows>> first_shows(Context& context,
+                                                                     const Request& request);
 
 }  // namespace usher::http

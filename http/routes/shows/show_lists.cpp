@@ -1,6 +1,7 @@
 // Lists of shows: the public search, and a seller's own.
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/local_time.hpp"
@@ -34,6 +35,11 @@ bool read_start_bound(std::string_view text, DurationMs slack, TimeMs& instant, 
   return time.has_value();
 }
 
+// In whole seconds, so that concurrent visitors can share a read.
+TimeMs earliest_listed_start(const Context& context) {
+  return context.market.now() / 1000 * 1000 - show_day_ms;
+}
+
 Validated<ShowSearch> read_show_search(const Context& context, const Request& request,
                                        const ListScope& scope) {
   Complaints complaints = unknown_parameters(request, {"limit", "after", "q", "from", "to"});
@@ -45,8 +51,7 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
   search.text = std::move(common->text);
   search.page = std::move(common->page);
   search.page.may_be_partial = prefers_partial(request);
-  // In whole seconds, so that concurrent visitors can share a read.
-  search.from = context.market.now() / 1000 * 1000 - show_day_ms;
+  search.from = earliest_listed_start(context);
   if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
                         search.from_date))
     complaints.push_back(
@@ -117,7 +122,39 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
   co_return response;
 }
 
+// A poster needs no description, and two dates are enough to say that there are several.
+Page<ShowRow> for_posters(std::vector<ShowRow> rows) {
+  constexpr std::size_t posters_max = 8, dates_max = 2;
+  Page<ShowRow> kept;
+  std::map<ShowId::Bytes, std::size_t> dates;
+  for (ShowRow& row : rows) {
+    const auto poster = row.state.origin ? row.state.origin->production.bytes() : row.id.bytes();
+    if ((dates.size() == posters_max && !dates.contains(poster)) || ++dates[poster] > dates_max)
+      continue;
+    row.state.details.description.clear();
+    kept.rows.push_back(std::move(row));
+  }
+  return kept;
+}
+
 }  // namespace
+
+asio::awaitable<std::string> first_posters_json(Context& context, const Request& request) {
+  constexpr std::size_t dates_read = 48;
+  ShowSearch search;
+  search.from = earliest_listed_start(context);
+  search.page.limit = dates_read;
+  search.page.client = client_key(request.client);
+  auto reading = result_of(context.market.shows, &ShowService::search, std::move(search));
+  auto page = co_await std::move(reading);
+  if (!page) co_return std::string{};
+  const Page<ShowRow> posters = for_posters(std::move(page->rows));
+  const ListScope scope{};
+  auto rendering = show_list(context, request, {}, scope, posters);
+  Response response = co_await std::move(rendering);
+  if (response.status != 200) response.body.clear();
+  co_return std::move(response.body);
+}
 
 void add_show_list_routes(Routes& routes) {
   routes.on("GET", "/api/shows", marking_partial_answers(list_shows))

@@ -222,6 +222,8 @@ void add_show_routes(Routes& routes) {
   add_show_sales_routes(routes);
   add_seat_mark_routes(routes);
   add_production_routes(routes);
+  add_picture_routes(routes);
+  add_show_resale_routes(routes);
 }
 
 }  // namespace usher::http

@@ -81,6 +81,19 @@ void write_date(JsonWriter& json, const ProductionView& view, const DateView& ea
   json.end_object();
 }
 
+// The public gets it through a date, so that it is gone when the dates are taken down.
+void write_common_picture(JsonWriter& json, const ProductionView& view,
+                          const std::vector<DateView>& dates) {
+  const auto& picture = view.production.show.details.picture;
+  if (!picture) return;
+  if (view.is_for_member)
+    return write_picture(json,
+                         picture_path(ShowId{view.id.bytes()}, *picture, /*is_production=*/true));
+  for (const DateView& each : dates)
+    if (each.show && each.show->details.picture == picture)
+      return write_picture(json, picture_path(each.date.show, *picture));
+}
+
 }  // namespace
 }  // namespace production_view
 
@@ -90,6 +103,8 @@ std::string production_json(const ProductionView& view, std::vector<DateView> da
   return json_of([&](JsonWriter& json) {
     production_view::begin_production(json, view.id, view.production.show);
     json.field("description", details.description).field("organizer", details.organizer);
+    write_description_html(json, details);
+    production_view::write_common_picture(json, view, dates);
     json.field("address", details.address.value_or(""));
     if (view.is_for_member) production_view::write_terms(json, view);
     json.key("dates").array(dates, [&](JsonWriter& out, const DateView& each) {

@@ -7,6 +7,7 @@
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
 #include "http/views/occasion_view.hpp"
+#include "http/views/shows/description_html.hpp"
 #include "http/views/shows/seat_view.hpp"
 
 namespace usher::http {
@@ -148,12 +149,32 @@ void write_categories(JsonWriter& json, const ShowView& view) {
   json.end_array();
 }
 
+std::string picture_path(const ShowId& id, const StoredPicture& picture, bool is_production) {
+  return (is_production ? "/api/productions/" : "/api/shows/") + id.hex() +
+         "/picture?v=" + picture.digest;
+}
+
+void write_picture(JsonWriter& json, const std::string& path) {
+  json.key("picture")
+      .begin_object()
+      .field("large", path)
+      .field("small", path + "&size=small")
+      .end_object();
+}
+
+void write_description_html(JsonWriter& json, const Show::Details& details) {
+  if (!details.description.empty())
+    json.field("descriptionHtml", description_html(details.description));
+}
+
 void write_show(JsonWriter& json, const ShowView& view) {
   const Show::State& show = view.show;
   const Show::Details& details = show.details;
   json.begin_object().field("id", view.id.hex()).field("version", show.version - 1);
   json.field("userId", show.seller.text).field("status", name_of(show.status(view.now)));
   json.field("title", details.title).field("description", details.description);
+  if (view.availability) write_description_html(json, details);
+  if (details.picture) write_picture(json, picture_path(view.id, *details.picture));
   json.field("venue", details.venue).field("organizer", details.organizer);
   json.field("timeZone", details.time_zone);
   write_show_time(json, "startsAt", details.starts_at, details.time_zone);
@@ -186,12 +207,14 @@ void write_show(JsonWriter& json, const ShowView& view) {
   json.end_object();
 }
 
-std::string show_schema_json(const ShowView& view, std::string_view url) {
+std::string show_schema_json(const ShowView& view, const std::string& origin) {
   const Show::Details& details = view.show.details;
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("@context", "https://schema.org").field("@type", "Event");
     json.field("name", details.title).field("description", details.description);
-    if (!url.empty()) json.field("url", url);
+    if (!origin.empty()) json.field("url", origin + "/shows/" + view.id.hex());
+    if (!origin.empty() && details.picture)
+      json.field("image", origin + picture_path(view.id, *details.picture));
     json.field("startDate", offset_time_text(details.starts_at, details.time_zone));
     const Occasion occasion = details.occasion();
     json.field("endDate", offset_time_text(occasion.end(), details.time_zone));

@@ -34,12 +34,18 @@ struct ShowView {
 // Every place is free, unless its mark takes it off sale. The categories still count those.
 [[nodiscard]] Availability availability_of_draft(const Show::State& show);
 
+// Of the large file. It changes with the picture.
+[[nodiscard]] std::string picture_path(const ShowId& id, const StoredPicture& picture,
+                                       bool is_production = false);
+
 void write_show(JsonWriter& json, const ShowView& view);
 // Fields that a production has too.
+void write_picture(JsonWriter& json, const std::string& path);
+void write_description_html(JsonWriter& json, const Show::Details& details);
 void write_sale_rules(JsonWriter& json, const ShowView& view);
 void write_categories(JsonWriter& json, const ShowView& view);
-// A schema.org Event. `url` is the show's page, or empty.
-[[nodiscard]] std::string show_schema_json(const ShowView& view, std::string_view url);
+// A schema.org Event. `origin` is the shop's, or empty.
+[[nodiscard]] std::string show_schema_json(const ShowView& view, const std::string& origin);
 // Needs the availability.
 [[nodiscard]] std::string show_sales_json(const ShowView& view, const ShowSales& sales);
 

@@ -100,6 +100,13 @@ def get_availability(shop):
     return Call(shop, {}, args=(seated_show(shop),), wanted={"available": SEATS})
 
 
+def list_show_resales(shop):
+    show, buyer = shop.show(), shop.user()
+    for ticket in shop.purchase(buyer, 100, show)[1]:
+        shop.node.post(f"/api/tickets/{ticket['id']}/resale", {"price": 1}, buyer.session, 200)
+    return Call(shop, {}, args=(show,), wanted=[{"price": 1}] * 100)
+
+
 def get_show_calendar(shop):
     return Call(shop, {}, args=(shop.common_show,),
                 wanted=lambda text: WIDE * 5000 in text.replace("\r\n ", ""))

@@ -1,12 +1,32 @@
 // A resale, and what may race its reservation or come between that and the payment.
 #include <algorithm>
 
+#include "actors/market/shows/show_service.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
 
 constexpr DurationMs resale_hold_ms = 20'000;
+
+Task<std::vector<TicketRow>> read_resales(Invocation call, ShowId show) {
+  return task_of(call.market.shows, &ShowService::resales_of, show);
+}
+
+// The list is judged only if the ticket has not changed while it was read.
+Story look_at_resales(Shop& shop, TicketId ticket) {
+  const auto before = co_await shop.client.call(the_operator, request::read_ticket, ticket);
+  const std::optional<ShowId> show = before.value().state->listing.show;
+  if (!show) co_return Done{};
+  const auto listed = co_await shop.client.call(the_operator, read_resales, *show);
+  const auto after = co_await shop.client.call(the_operator, request::read_ticket, ticket);
+  if (after.value().version != before->version) co_return Done{};
+  const bool is_listed = std::ranges::count(listed.value(), ticket, &TicketRow::id) == 1;
+  shop.expect(is_listed == after->state->is_for_sale(), "resales",
+              "the show's list is wrong about ticket " + ticket.hex());
+  shop.count(is_listed ? "resale listed" : "resale not listed");
+  co_return Done{};
+}
 
 // Leaves `resale` null unless the order that it places buys the line.
 Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
@@ -72,7 +92,7 @@ Story resell(Shop& shop, Sale& any) {
   const bool is_disputed = shop.books.returned(sale).open > 0;
   co_await shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price,
                             by_payout);
-  if (shop.dice.one_in(8)) co_return Done{};  // the offer stays open
+  if (shop.dice.one_in(8)) co_return co_await look_at_resales(shop, seat.ticket);  // it stays open
 
   Sale* resale = nullptr;
   const bool is_raced = shop.dice.one_in(6);
@@ -90,6 +110,7 @@ Story resell(Shop& shop, Sale& any) {
               "a ticket was both refunded and resold" + story);
   seat.is_reserved = false;
   shop.books.undo_unpaid_resales(seat);
+  shop.client.start(look_at_resales(shop, seat.ticket));
   co_return Done{};
 }
 

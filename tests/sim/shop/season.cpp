@@ -20,6 +20,10 @@ Task<Page<ShowRow>> shows_of_caller(Invocation call) {
   return task_of(call.market.shows, &ShowService::shows_of, call.user(), PageRequest{1'000, {}});
 }
 
+Task<PictureFiles> read_picture(Invocation call, StoredPicture picture) {
+  return task_of(call.market.shows, &ShowService::picture_files, std::move(picture));
+}
+
 Story change_season(Shop& shop, Production::Command command) {
   const std::optional<Version> any_version;
   const auto changed = co_await shop.client.call(shop.people[0].id, change_production,
@@ -48,12 +52,17 @@ Production::Date new_date(Shop& shop) {
 
 Production::Command any_change(Shop& shop, const Show::State& model) {
   Season& season = shop.season;
-  const std::size_t choice = shop.dice.below(3);
+  const std::size_t choice = shop.dice.below(4);
   if (choice == 0) return Production::AddDates{model.seller, {new_date(shop)}};
   if (choice == 1) {
     Show::Edit edit{model.seller, model.details, model.categories};
     edit.details.description = season.description += "More. ";
     return Production::Change{edit};
+  }
+  if (choice == 2) {
+    season.picture += 'p';
+    const StoredPicture picture{season.picture, ShowId{season.id.bytes()}, true};
+    return Production::Change{Show::SetPicture{model.seller, picture, {season.picture, "small"}}};
   }
   // The last row, because the date on sale has holds of its own in the first.
   const std::uint64_t seat = seat_count - 1 - shop.dice.below(2);
@@ -130,6 +139,11 @@ Story compare_season(Shop& shop) {
                     show.plan.seats() == seat_count &&
                     held_seats_of(show) == shop.season.held_seats,
                 "season", "date " + row.id.hex() + " has not followed its production");
+    Answered<PictureFiles> files;
+    if (show.details.picture)
+      files = co_await shop.client.call(the_operator, read_picture, *show.details.picture);
+    shop.expect(files.value().large == shop.season.picture, "season", "a date has another picture");
+    if (show.details.picture) shop.count("picture");
   }
   shop.expect(found == shop.season.other_dates, "season", "a date is missing, or exists twice");
   co_return Done{};

@@ -38,6 +38,7 @@ struct Listed {
 struct Season {
   ProductionId id;
   std::set<ShowId> other_dates;
+  std::string picture;
   std::string description;
   std::set<std::uint64_t> held_seats;
   bool is_ready = false;  // it is published, and nobody is changing it

@@ -29,7 +29,7 @@ const std::vector<std::string> counted_cases{
     // shows and accounts
     "show edited", "prices changed", "mail show_changed", "called off",
     "cancelled before its release", "cancelled after its release", "blocked", "account closed",
-    "production changed", "seat held", "member removed", "role_forbids",
+    "production changed", "picture", "seat held", "member removed", "role_forbids",
     // codes, the box office, invoices and messages
     "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
     "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",
@@ -43,7 +43,7 @@ const std::vector<std::string> counted_cases{
     // holders
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
-    "mail ticket_reinstated",
+    "mail ticket_reinstated", "resale listed", "resale not listed",
     // payouts
     "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
     "released early"};

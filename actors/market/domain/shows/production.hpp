@@ -38,7 +38,8 @@ struct Production {
     std::vector<Date> dates;
     bool operator==(const Create&) const = default;
   };
-  // Edit, StorePlanPiece, MarkSeats, or MoveTo, which applies to all dates even if it is repeated.
+  // Edit, StorePlanPiece, MarkSeats, SetPicture, or MoveTo, which applies to all dates even if it
+  // is repeated.
   struct Change {
     Show::Command command;
     bool operator==(const Change&) const = default;

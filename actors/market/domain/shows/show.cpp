@@ -264,6 +264,19 @@ Outcome handle(const Show::State& show, const Show::Announce& announce, TimeMs n
   return Events{Show::Announced{std::move(message)}};
 }
 
+Outcome handle(const Show::State& show, const Show::SetPicture& wanted, TimeMs) {
+  if (!may(wanted.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
+  const auto& present = show.details.picture;
+  if (!wanted.picture) return present ? Events{Show::PictureSet{}} : Events{};
+  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  if (std::max(wanted.files.large.size(), wanted.files.small.size()) > PictureFiles::file_bytes_max)
+    return invalid("The picture is too large");
+  if (present && present->digest == wanted.picture->digest) return Events{};
+  StoredPicture picture = *wanted.picture;
+  picture.version = show.version + 1;
+  return Events{Show::PictureSet{std::move(picture), wanted.files}};
+}
+
 Outcome events_for_model(const Show::State& show, const Show::Model& model, TimeMs now) {
   auto events = edit_events(show, merged_edit(show, model), now);
   if (!events) return events;
@@ -385,6 +398,11 @@ void fold(Show::State& show, const Show::SeatsMarked& event) {
   if (!event.marks.empty()) show.marks = event.marks;
 }
 
+void fold(Show::State& show, const Show::PictureSet& event) {
+  show.details.picture.reset();
+  if (event.picture) show.details.picture = *event.picture;
+}
+
 void fold(Show::State& show, const Show::Followed& event) { show.origin = event.origin; }
 
 void fold(Show::State& show, const Show::Moved& event) {
@@ -407,6 +425,7 @@ void fold(Show::State& show, const Show::TakenDown& event) {
   details.title = Show::removed_title;
   details.description = details.venue = details.organizer = "";
   details.address.reset();
+  details.picture.reset();
   show.notice.reset();
   show.messages.reset();
   if (show.origin) show.origin->model = {};

@@ -24,6 +24,7 @@
 #include "actors/market/domain/pricing.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/market/domain/shows/picture.hpp"
 #include "actors/market/domain/shows/seat_marks.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
@@ -61,6 +62,7 @@ struct Show {
     AddedField<SalesTax, 13> tax = {};    // then its sales get invoices
     AddedField<BookingFee, 13> fee = {};
     AddedField<PriceGrid, 13> grid = {};  // set with either
+    AddedField<StoredPicture, 13> picture = {};
     bool operator==(const Details&) const = default;
     [[nodiscard]] Pricing pricing() const;
     [[nodiscard]] Occasion occasion() const;
@@ -215,8 +217,15 @@ struct Show {
     ShowMessage message;
     bool operator==(const Announce&) const = default;
   };
+  struct SetPicture {
+    static constexpr std::uint16_t since = 13;
+    UserId by;
+    std::optional<StoredPicture> picture;  // without its version; nullopt removes the picture
+    PictureFiles files;
+    bool operator==(const SetPicture&) const = default;
+  };
   using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind,
-                               TakeDown, MarkSeats, Follow, Announce>;
+                               TakeDown, MarkSeats, Follow, Announce, SetPicture>;
 
   struct Created {
     UserId seller;
@@ -270,8 +279,14 @@ struct Show {
     ShowMessage message;
     bool operator==(const Announced&) const = default;
   };
-  using Event = std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved,
-                             CancellationFinished, TakenDown, SeatsMarked, Followed, Announced>;
+  struct PictureSet {
+    std::optional<StoredPicture> picture;
+    PictureFiles files;
+    bool operator==(const PictureSet&) const = default;
+  };
+  using Event =
+      std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved, CancellationFinished,
+                   TakenDown, SeatsMarked, Followed, Announced, PictureSet>;
 
   // A change of which the holders are told.
   struct Notice {

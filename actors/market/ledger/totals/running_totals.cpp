@@ -1,7 +1,10 @@
 #include "actors/market/ledger/totals/running_totals.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/shard_map.hpp"
 
 namespace usher {
@@ -12,7 +15,7 @@ RunningTotals::RunningTotals(const Journal& journal, bool counts_tests)
       shards_(std::make_unique<Shard[]>(journal.shard_count())) {}
 
 template <class Read>
-Answered<std::invoke_result_t<Read, const RunningTotals::Followed&>> RunningTotals::read(
+Answered<std::invoke_result_t<Read, RunningTotals::Followed&>> RunningTotals::read(
     ShardNumber shard, Read reader) {
   Shard& own = shards_[shard];
   const std::lock_guard lock{own.mutex};
@@ -27,10 +30,10 @@ Answered<std::invoke_result_t<Read, const RunningTotals::Followed&>> RunningTota
   // A snapshot can show books as opened before their entry was read from the log.
   if (caught_up && !followed.stale.empty())
     caught_up = count_unopened(shard, followed).and_then([&] { return read_log(shard, followed); });
-  constexpr std::size_t unopened_bytes = 320;
+  constexpr std::size_t unopened_bytes = 320, offer_bytes = 48;
   if (followed.next != before)
     own.bytes = followed.totals.bytes() + followed.contacts.bytes() +
-                followed.unopened.size() * unopened_bytes;
+                followed.unopened.size() * unopened_bytes + followed.offered.size() * offer_bytes;
   if (!caught_up) return tl::unexpected{caught_up.error()};
   return reader(followed);
 }
@@ -67,6 +70,8 @@ Answered<void> RunningTotals::see(const Record& record, Followed& followed) cons
       followed.totals.add_admissions(*show, 1);
     if (show && Ticket::change_in<Ticket::AdmissionUndone>(*event))
       followed.totals.add_admissions(*show, -1);
+    if (show && Ticket::change_in<Ticket::ResaleOffered>(*event))
+      followed.offered.insert(key_of<Ticket>(record.stream).value());
     return {};
   }
   if (record.type == static_cast<std::uint16_t>(RecordType::order_contact_set) ||
@@ -149,6 +154,25 @@ Answered<ShowSales> RunningTotals::sales_of(const ShowId& show) {
 Answered<std::set<OrderId>> RunningTotals::find_contacts(ShardNumber shard,
                                                          const ContactSearch& search) {
   return read(shard, [&](const Followed& followed) { return followed.contacts.find(search); });
+}
+
+// A snapshot is at least as new as the log that was read, so a later offer adds its ticket again.
+Answered<std::vector<TicketRow>> RunningTotals::resales_of(const ShowId& show,
+                                                           std::size_t examined_max) {
+  const ShardNumber shard = ShardMap{journal_.shard_count()}.shard_of(show.slot());
+  const auto collect = [&](Followed& followed) -> Answered<std::vector<TicketRow>> {
+    std::vector<TicketRow> rows;
+    auto each = followed.offered.lower_bound(ticket_at(show, 0));
+    for (; each != followed.offered.end() && show_of(*each) == show && examined_max > 0;
+         --examined_max) {
+      const auto ticket = stored_aggregate<Ticket>(journal_, shard, *each);
+      if (!ticket || !ticket->state) return failed_with(Failure::unavailable);
+      if (ticket->state->is_for_sale()) rows.push_back({*each, ticket->version, *ticket->state});
+      each = ticket->state->resale ? std::next(each) : followed.offered.erase(each);
+    }
+    return rows;
+  };
+  return read(shard, collect).and_then([](auto rows) { return rows; });
 }
 
 std::size_t RunningTotals::bytes() {

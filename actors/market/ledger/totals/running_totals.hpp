@@ -9,9 +9,11 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <type_traits>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/ledger/totals/contact_index.hpp"
 #include "actors/market/ledger/totals/ledger_lines.hpp"
 #include "actors/market/ledger/totals/shard_totals.hpp"
@@ -39,6 +41,9 @@ class RunningTotals {
   [[nodiscard]] Answered<ShowSales> sales_of(const ShowId& show);
   [[nodiscard]] Answered<std::set<OrderId>> find_contacts(ShardNumber shard,
                                                           const ContactSearch& search);
+  // The show's tickets that their holders offer now, by place. It reads at most `examined_max`.
+  [[nodiscard]] Answered<std::vector<TicketRow>> resales_of(const ShowId& show,
+                                                            std::size_t examined_max);
   [[nodiscard]] std::size_t bytes();  // an estimate; does not wait for a read
 
  private:
@@ -52,6 +57,7 @@ class RunningTotals {
     std::uint64_t holdings = 0;  // the version at that check; only a dropped log is replaced
     ShardTotals totals;
     ContactIndex contacts;
+    std::set<TicketId> offered;  // of shows, for resale; some offers may have ended
     std::map<OrderId, Unopened> unopened;
     std::vector<OrderId> stale;
   };
@@ -62,7 +68,7 @@ class RunningTotals {
   };
 
   template <class Read>
-  Answered<std::invoke_result_t<Read, const Followed&>> read(ShardNumber shard, Read reader);
+  Answered<std::invoke_result_t<Read, Followed&>> read(ShardNumber shard, Read reader);
   [[nodiscard]] Answered<void> read_log(ShardNumber shard, Followed& followed) const;
   [[nodiscard]] Answered<void> see(const Record& record, Followed& followed) const;
   [[nodiscard]] Answered<void> count_unopened(ShardNumber shard, Followed& followed) const;

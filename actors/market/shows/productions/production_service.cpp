@@ -6,6 +6,7 @@
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/productions/production_hosting.hpp"
+#include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
 namespace usher {
@@ -42,13 +43,8 @@ struct PlanPiece {
             runtime.shards.shard_of(production.slot())};
   }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    const auto records = runtime.journal.read_stream(runtime.shards.shard_of(production.slot()),
-                                                     stream_of(production), version - 1, 1);
-    if (!records || records->empty()) return failed_with(Failure::unavailable);
-    const Record& record = records->front();
-    auto event = decode_event<Production>(record.type, record.schema, record.payload);
-    auto* changed = event ? std::get_if<Production::Changed>(&*event) : nullptr;
-    auto* piece = changed ? std::get_if<Show::PlanPieceStored>(&changed->change) : nullptr;
+    auto event = read_show_event(runtime.journal, production, version);
+    auto* piece = event ? std::get_if<Show::PlanPieceStored>(&*event) : nullptr;
     if (!piece) return failed_with(Failure::unavailable);
     scan.add_entry({});
     return Page<Item>{{std::move(piece->bytes)}, {}};

@@ -1,0 +1,158 @@
+// The picture of a show or of a production: upload, read and remove.
+#include <limits>
+#include <utility>
+
+#include "actors/market/shows/shared_reads.hpp"
+#include "base/hex.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/shows/picture_import.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace picture_routes {
+namespace {
+
+constexpr std::size_t cache_bytes_max = std::size_t{32} * 1024 * 1024;
+// On each node. Every picture stays in the journal.
+constexpr RateLimit uploads_per_seller{.per_second = 1.0 / 30, .burst = 40};
+constexpr std::size_t limited_sellers_max = 65'536;
+
+using Cache = SharedReads<PictureFiles>;
+
+Response refusal_for(PictureFault fault) {
+  switch (fault) {
+    case PictureFault::too_many_bytes:
+      return error_response(
+          413, code::picture_too_large,
+          "A picture can have at most " + std::to_string(picture_upload_mib_max) + " MiB");
+    case PictureFault::too_many_pixels:
+      return error_response(
+          413, code::picture_too_large,
+          "A picture can have at most " + std::to_string(picture_megapixels_max) + " megapixels");
+    case PictureFault::too_slow:
+      return error_response(413, code::picture_too_large,
+                            "The picture took too long to convert. Send a smaller one");
+    case PictureFault::unknown_format:
+      return error_response(415, code::invalid_picture,
+                            "Send a JPEG, PNG or WebP file as the body");
+    case PictureFault::unreadable:
+      return error_response(400, code::invalid_picture,
+                            "The picture is damaged or incomplete, or needs too much memory. Save "
+                            "it again as a JPEG file");
+    case PictureFault::no_converter:
+      break;
+  }
+  return error_response(501, code::pictures_unavailable,
+                        "This node cannot run vips. Its operator must install libvips-tools");
+}
+
+asio::awaitable<Response> set_picture(PlanOwner owner, Context& context, const Request& request,
+                                      ShowId id, Show::Command command) {
+  auto storing = result_of(owner.change(context.call_by({}), id, std::move(command)));
+  const auto stored = co_await std::move(storing);
+  if (!stored) co_return show_problem(stored.error());
+  auto answering = owner.get(context, request);
+  co_return co_await std::move(answering);
+}
+
+Show::SetPicture command_for(const PlanOwner& owner, const FoundShow& show, PictureFiles files) {
+  const auto hash = fingerprint_of(Parts{files.large, files.small});
+  const std::string digest = to_hex(std::string{hash.begin(), hash.end()});
+  return {show.state->seller, StoredPicture{digest, show.id, !owner.is_show}, std::move(files)};
+}
+
+// PUT /api/{shows,productions}/:id/picture  ->  200 | 400 | 401 | 403 | 404 | 413 | 415 | 429 | 503
+asio::awaitable<Response> put_picture(std::shared_ptr<RateLimiter> uploads, PlanOwner owner,
+                                      Context& context, const Request& request) {
+  auto finding = owner.own(context, request, Action::manage_show);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  if (const auto plausible = check_picture(request.body); !plausible)
+    co_return refusal_for(plausible.error());
+  const std::string& seller = show->state->seller.text;
+  if (const auto wait_s = uploads->refuse(seller, context.steady_now()))
+    co_return too_many_requests(*wait_s);
+
+  // The worker may outlive the request.
+  const auto files = std::make_shared<tl::expected<PictureFiles, PictureFault>>();
+  const auto upload = std::make_shared<const std::string>(request.body);
+  auto converting =
+      result_of(context.market.shows, &ShowService::compute, client_key(request.client),
+                [files, upload] { *files = import_picture(*upload); });
+  const auto converted = co_await std::move(converting);
+  if (!converted) co_return problem(converted.error());
+  if (!*files) co_return refusal_for(files->error());
+  auto storing =
+      set_picture(owner, context, request, show->id, command_for(owner, *show, std::move(**files)));
+  co_return co_await std::move(storing);
+}
+
+// DELETE /api/{shows,productions}/:id/picture  ->  200 | 401 | 403 | 404 | 503
+asio::awaitable<Response> delete_picture(PlanOwner owner, Context& context,
+                                         const Request& request) {
+  auto finding = owner.own(context, request, Action::manage_show);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto storing =
+      set_picture(owner, context, request, show->id, Show::SetPicture{show->state->seller, {}, {}});
+  co_return co_await std::move(storing);
+}
+
+Cache::Read reader_of(const ShowService& shows, const StoredPicture& picture) {
+  return [&shows, picture](const Cache::Value&, Callback<Cache::Value> done) {
+    shows.picture_files(picture, [done = std::move(done)](Answered<PictureFiles> files) {
+      if (!files) return done(tl::unexpected{files.error()});
+      done(std::make_shared<const PictureFiles>(*std::move(files)));
+    });
+  };
+}
+
+// GET /api/{shows,productions}/:id/picture?size&v  ->  200 | 400 | 404 | 503
+asio::awaitable<Response> get_picture(std::shared_ptr<Cache> cache, PlanOwner owner,
+                                      Context& context, const Request& request) {
+  const std::string size{request.query_param("size").value_or("large")};
+  if (size != "large" && size != "small")
+    co_return error_response(400, code::invalid_parameter, "Size must be large or small");
+  auto finding = owner.visible(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  const auto& picture = show->state->details.picture;
+  if (!picture) co_return not_found();
+  auto loading = answer_of<Cache::Value>(
+      std::bind_front(&Cache::get, cache, picture->digest, context.steady_now(),
+                      reader_of(context.market.shows, *picture)));
+  const auto files = co_await std::move(loading);
+  if (!files) co_return problem(files.error());
+
+  Response response;
+  response.shared_body = std::shared_ptr<const std::string>(
+      *files, size == "small" ? &(*files)->small : &(*files)->large);
+  response.header("Content-Type", "image/jpeg");
+  response.header("ETag", '"' + picture->digest + '.' + size + '"');
+  // For an hour only, so that a takedown reaches the caches too.
+  const bool is_lasting =
+      owner.is_show && show->state->was_published && request.query_param("v") == picture->digest;
+  response.header("Cache-Control", is_lasting ? "public, max-age=3600" : "private, no-cache");
+  co_return response;
+}
+
+}  // namespace
+}  // namespace picture_routes
+
+void add_picture_routes(Routes& routes) {
+  using namespace picture_routes;
+  const auto cache =
+      std::make_shared<Cache>(std::numeric_limits<DurationMs>::max(), cache_bytes_max);
+  const auto uploads = std::make_shared<RateLimiter>(uploads_per_seller, limited_sellers_max);
+  const auto add = [&](std::string_view path, const PlanOwner& owner) {
+    routes.on("GET", path, std::bind_front(get_picture, cache, owner))
+        .on("PUT", path, std::bind_front(put_picture, uploads, owner), replayed_by(owner.get))
+        .on("DELETE", path, std::bind_front(delete_picture, owner), replayed_by(owner.get));
+  };
+  add("/api/shows/:id/picture", of_show);
+  add("/api/productions/:id/picture", of_production);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,94 @@
+// The tickets of a show that their holders offer. All visitors of a node share one read.
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/shows/shared_reads.hpp"
+#include "http/front/etag.hpp"
+#include "http/front/json.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace show_resales {
+namespace {
+
+constexpr DurationMs age_ms_max = 1'000;
+constexpr std::size_t cache_bytes_max = std::size_t{8} * 1024 * 1024;
+
+struct Rendered {
+  std::string json;
+  std::string etag;
+
+  [[nodiscard]] std::size_t bytes() const {
+    constexpr std::size_t overhead = 4'096;
+    return overhead + json.size();
+  }
+};
+using Cache = SharedReads<Rendered>;
+
+Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
+                    const Currency& currency) {
+  // A category may be newer than the show as it was read.
+  std::erase_if(rows, [&](const TicketRow& row) {
+    return row.state.seat.category >= show.categories.size();
+  });
+  std::ranges::stable_sort(rows, {},
+                           [](const TicketRow& row) { return row.state.listing.price.minor; });
+  const auto write = [&](JsonWriter& json, const TicketRow& row) {
+    const Ticket::Seat& seat = row.state.seat;
+    json.begin_object()
+        .field("id", row.id.hex())
+        .field("category", show.categories[seat.category].name);
+    json.key("price").raw(to_decimal(row.state.listing.price, currency));
+    if (seat.index < show.plan.seats()) {
+      json.field("index", seat.index).field("section", seat.section);
+      json.field("row", seat.row).field("seat", seat.number);
+    }
+    json.end_object();
+  };
+  const std::string text = json_of([&](JsonWriter& json) { json.array(rows, write); });
+  return std::make_shared<const Rendered>(Rendered{text, content_etag(text)});
+}
+
+Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
+  const auto show =
+      co_await task_of(call.market.shows, &ShowService::get_recent, id, call.deadline());
+  if (!show) co_return tl::unexpected{show.error()};
+  const Show::State& state = *show->state;
+  if (!state.was_published || state.is_taken_down) co_return rejected_as(Rejection::not_found);
+  Answered<std::vector<TicketRow>> rows;
+  if (state.stage == Show::Stage::published && call.market.now() < state.trade_ends_at())
+    rows = co_await task_of(call.market.shows, &ShowService::resales_of, id);
+  if (!rows) co_return tl::unexpected{rows.error()};
+  co_return render(state, *std::move(rows), currency);
+}
+
+// GET /api/shows/:id/resales  ->  200 | 404 | 503
+asio::awaitable<Response> get_resales(std::shared_ptr<Cache> cache, Context& context,
+                                      const Request& request) {
+  const auto id = ShowId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  const Cache::Read read = [call = context.call_by({}), id, currency = context.options.currency()](
+                               const Cache::Value&, Callback<Cache::Value> done) {
+    load(call, *id, currency)(std::move(done));
+  };
+  auto loading = answer_of<Cache::Value>(
+      std::bind_front(&Cache::get, cache, id->hex(), context.steady_now(), read));
+  const auto current = co_await std::move(loading);
+  if (!current) co_return problem(current.error());
+  auto response = json_response(200, {});
+  response.shared_body = std::shared_ptr<const std::string>(*current, &(*current)->json);
+  response.header("ETag", (*current)->etag);
+  co_return response;
+}
+
+}  // namespace
+}  // namespace show_resales
+
+void add_show_resale_routes(Routes& routes) {
+  const auto cache = std::make_shared<show_resales::Cache>(show_resales::age_ms_max,
+                                                           show_resales::cache_bytes_max);
+  routes.on("GET", "/api/shows/:id/resales", std::bind_front(show_resales::get_resales, cache));
+}
+
+}  // namespace usher::http

@@ -1,0 +1,44 @@
+// Any text: as a description it gives only harmless elements, and as a request's path and headers
+// it selects exactly one language of the page.
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+
+#include "http/requests/shows/picture_import.hpp"
+#include "http/views/page_parts.hpp"
+#include "http/views/shows/description_html.hpp"
+
+namespace {
+
+void check_description(std::string_view text) {
+  constexpr std::string_view allowed = " p br em strong h2 h3 ul ol li a code pre blockquote hr ";
+  const std::string html = usher::http::description_html(text.substr(0, 5'000));
+  if (html.size() > usher::http::description_html_bytes_max) std::abort();
+  for (auto at = html.find('<'); at != std::string::npos; at = html.find('<', at + 1)) {
+    const auto first = html.find_first_not_of('/', at + 1);
+    const std::string name = html.substr(first, html.find_first_of(" >", first) - first);
+    if (allowed.find(' ' + name + ' ') == std::string_view::npos) std::abort();
+  }
+  for (auto at = html.find("href=\""); at != std::string::npos; at = html.find("href=\"", at + 1))
+    if (std::string_view{"hHmMtT"}.find(html[at + 6]) == std::string_view::npos) std::abort();
+}
+
+void check_page(const std::string& text) {
+  usher::http::Request request;
+  request.path = '/' + text;
+  for (const char* name : {"Cookie", "Accept-Language"})
+    request.headers.entries.emplace_back(name, text);
+  const std::string page =
+      usher::http::with_needed_parts("<!--for de-->D\n<!--for en-->E\n.", request);
+  if (page != "<!--for de-->D\n." && page != "<!--for en-->E\n.") std::abort();
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string text{reinterpret_cast<const char*>(data), size};
+  check_description(text);
+  check_page(text);
+  if (usher::http::check_picture(text) && size < 3) std::abort();
+  return 0;
+}
