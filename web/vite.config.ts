@@ -1,26 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { catalogues, chunkName } from './scripts/catalogues';
+import { earlyScripts } from './scripts/earlyScripts';
 import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
 import { reactModules } from './scripts/reactModules';
-
-// `blocking="render"`: the browser paints nothing until the script has run, so the page never flashes
-// in the wrong theme.
-function paintOnce(): Plugin {
-  return {
-    name: 'paint-once',
-    apply: 'build',
-    transformIndexHtml: {
-      order: 'post',
-      handler: (html) =>
-        html.replace('<script type="module"', '<script type="module" blocking="render"'),
-    },
-  };
-}
+import { sharedChunkOf } from './scripts/sharedChunks';
 
 // Babel is slow, so only files with messages pass through it. Outside development a message's text is
 // left to the catalogues.
@@ -29,7 +16,7 @@ const macros = (file: string, mode: string) => ({
 });
 
 export default defineConfig(({ mode }) => ({
-  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), reactModules(), paintOnce(), offlineWorker(), precompress()],
+  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), reactModules(), earlyScripts(), offlineWorker(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {
@@ -47,10 +34,11 @@ export default defineConfig(({ mode }) => ({
         unsafe_methods: true,
       },
     },
+    cssCodeSplit: false, // one file costs less than the requests for its parts
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: fonts
     reportCompressedSize: false,
-    rollupOptions: { output: { chunkFileNames: chunkName, experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
+    rollupOptions: { output: { chunkFileNames: chunkName, manualChunks: sharedChunkOf, onlyExplicitManualChunks: true, experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
   },
   server: {
     proxy: { '/api': process.env.USHER_URL ?? 'http://127.0.0.1:3000' },

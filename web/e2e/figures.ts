@@ -3,6 +3,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { fillDemo } from './support/demo';
 import { withNode } from './support/house';
 
 const tickets = 200;
@@ -10,7 +11,11 @@ const loads = 9;
 const changes = 30; // of a price, under the eyes of another browser
 const slow_cpu = 4; // times slower, as Lighthouse does for a phone
 
+// The preset "Slow 4G" of Chromium's developer tools, in milliseconds for each request and bytes a second.
+const slow_4g = { offline: false, latency: 562.5, downloadThroughput: 180_000, uploadThroughput: 84_375 };
+
 const house = withNode();
+const venue = withNode();
 
 const median = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
@@ -73,10 +78,40 @@ test('from the answer to a price change until another browser has drawn it', asy
   expect(delays).toHaveLength(changes);
 });
 
-async function load(rate: number) {
-  const visitor = await house.visitor();
+test('the largest paint of the demo on a phone with slow 4G', { timeout: 600_000 }, async () => {
+  await fillDemo(venue.url);
+  const [show] = (await (await fetch(`${venue.url}/api/shows`)).json()) as { id: string; productionId: string }[];
+  for (const path of ['/', `/productions/${show?.productionId}`, `/shows/${show?.id}`]) {
+    const measured: Awaited<ReturnType<typeof load>>[] = [];
+    for (let i = 0; i < 3; ++i) measured.push(await load(1, path));
+    console.log(`${path}: first paint ${measured.map(({ paint }) => Math.round(paint)).join(', ')} ms, largest ${measured.map(({ largest }) => Math.round(largest)).join(', ')} ms`);
+    expect(measured.every(({ largest }) => largest > 0)).toBe(true);
+  }
+});
+
+test('the transfer of a plan with 60,000 seats in curved rows', async () => {
+  const seller = await house.person();
+  const { id } = await seller.send('POST', '/api/shows', { title: 'Final', venue: 'Stadium', startsAt: '2047-06-14T19:30', timeZone: 'UTC', categories: [{ name: 'Seat', price: 5 }] });
+  const seats = Array.from({ length: 60_000 }, (_, i) => {
+    const [block, row, seat] = [Math.floor(i / 1500), Math.floor(i / 30) % 50, i % 30];
+    const radius = 220 + 1.5 * row;
+    const angle = (block * Math.PI) / 20 + (seat - 15) / radius;
+    return `Block ${block + 1},${row + 1},${seat + 1},Seat,${(radius * Math.cos(angle)).toFixed(2)},${(radius * Math.sin(angle)).toFixed(2)}`;
+  });
+  const headers = { Cookie: `${seller.sessionCookie.name}=${seller.sessionCookie.value}`, 'Content-Type': 'text/csv' };
+  const imported = await fetch(`${house.url}/api/shows/${id}/seats`, { method: 'PUT', headers, body: ['section,row,seat,category,x,y', ...seats].join('\n') });
+  expect(await imported.json()).toMatchObject({ seats: 60_000 });
+  const plan = await fetch(`${house.url}/api/shows/${id}/plan`, { headers: { ...headers, 'Accept-Encoding': 'gzip, deflate, br' } });
+  console.log(`${plan.headers.get('Content-Length')} bytes with ${plan.headers.get('Content-Encoding')}, for ${(await plan.text()).length} bytes of JSON`);
+});
+
+/** With `slowPath`, it loads that page of the demo on a phone with slow 4G. */
+async function load(rate: number, slowPath?: string) {
+  const shop = slowPath ? venue : house;
+  const visitor = await shop.visitor(slowPath ? { viewport: { width: 390, height: 844 } } : {});
   const devtools = await visitor.context.newCDPSession(visitor.page);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate });
+  if (slowPath) await devtools.send('Network.enable').then(() => devtools.send('Network.emulateNetworkConditions', slow_4g));
   await visitor.page.addInitScript(() => {
     const seen = { longTasks: [] as number[], shift: 0, largest: 0, ticketsAtPaint: 0 };
     Object.assign(window, { seen });
@@ -87,7 +122,7 @@ async function load(rate: number) {
     watch('largest-contentful-paint', (entry) => (seen.largest = entry.startTime));
     watch('paint', ({ name }) => name === 'first-contentful-paint' && (seen.ticketsAtPaint = document.querySelectorAll('article').length));
   });
-  await visitor.goto('/');
+  await visitor.goto(slowPath ?? '/');
   await visitor.page.waitForTimeout(1_500);
   const result = await visitor.page.evaluate(() => {
     const { seen } = window as unknown as { seen: { longTasks: number[]; shift: number; largest: number; ticketsAtPaint: number } };
@@ -101,6 +136,6 @@ async function load(rate: number) {
       requests: performance.getEntriesByType('resource').length + 1,
     };
   });
-  await house.showOut();
+  await shop.showOut();
   return result;
 }

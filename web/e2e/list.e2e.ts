@@ -15,6 +15,7 @@ test('the first paint has the list and the user, without a request and without a
   ada.page.on('request', (request) => asked.push(new URL(request.url()).pathname));
   await ada.withoutWorker();
   await ada.page.route('**/api/**', (route) => route.abort());
+  await ada.page.route(/\/assets\/(messages|ListPage)/, (route) => void setTimeout(() => void route.continue(), 300));
   await ada.page.addInitScript(() => {
     const counts: number[] = [];
     Object.assign(window, { counts });

@@ -1,9 +1,8 @@
 // Pictures of every page, for people to look at: web/screenshots/<page>-<theme>-<width>.png.
-import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
-import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { fillDemo } from './support/demo';
 import { everyPage, type Tour } from './support/everyPage';
 import { withNode } from './support/house';
 
@@ -11,7 +10,7 @@ const folder = 'screenshots';
 const sizes = { phone: { width: 360, height: 780 }, desktop: { width: 1280, height: 1000 } };
 const themes = ['light', 'dark'] as const;
 const only = process.env.SHOTS?.split(','); // names, to look at a few only
-const forReadme = process.env.SHOTS === 'readme'; // replaces the two pictures in docs/images
+const forReadme = process.env.SHOTS === 'readme'; // replaces the README's pictures in docs/images
 
 mkdirSync(folder, { recursive: true });
 const house = withNode('--order-ttl', '15m');
@@ -30,7 +29,7 @@ test.skipIf(forReadme)('pictures of what passes soon', async () => {
     ['list-empty', async () => {
       await stranger.context.setOffline(false);
       await stranger.goto('/');
-      await stranger.page.getByText('No single tickets are listed').waitFor();
+      await stranger.page.getByText('Nothing is for sale yet').waitFor();
       return stranger.page;
     }],
     ['order-expired', async () => {
@@ -55,16 +54,18 @@ test.skipIf(forReadme)('pictures of what passes soon', async () => {
 });
 
 test.runIf(forReadme)('the pictures of the README', async () => {
-  const filling = promisify(execFile)('python3', ['-B', '../scripts/demo.py']);
-  filling.child.stdin?.end(`Usher serves ${house.url}\nTry: \n`); // the server's greeting
-  await filling;
+  await fillDemo(house.url);
   const [buyer] = await house.signedIn('buyer', { viewport: { width: 1200, height: 860 }, reducedMotion: 'reduce' });
   const { page } = buyer;
-  await buyer.goto('/shows');
-  await page.getByRole('link', { name: /Midsummer/ }).click();
+  await buyer.goto('/');
+  await page.waitForFunction(() => document.images.length > 0 && [...document.images].every(({ complete }) => complete));
+  await page.screenshot({ path: '../docs/images/home.jpg', quality: 85 });
+  await page.getByRole('link', { name: 'A Midsummer Night\'s Dream', exact: true }).first().click();
+  await page.getByRole('region', { name: 'Dates' }).getByRole('link').first().click();
   const map = page.getByRole('application', { name: 'Seat map' });
   await map.waitFor();
   await page.getByLabel('Number of tickets').first().fill('2');
+  await map.evaluate((canvas) => canvas.scrollIntoView({ block: 'center' }));
   await page.screenshot({ path: '../docs/images/show.png' });
 
   await page.getByRole('button', { name: /^Reserve 2/ }).click();

@@ -48,15 +48,17 @@ export function catalogues(): Plugin {
       const messages = Object.entries(await readCatalogue(file))
         .filter(([, { origin = [] }]) => origin.some(([source]) => buyers.has(source)) === (part === 'buyer'))
         .map(([hash, { translation, message = hash }]) => [keyOf(hash), compileMessageOrThrow(translation || message)] as const);
-      return moduleOf(Object.fromEntries(messages), numbers.size);
+      // The global is for a catalogue that runs before the main script (earlyScripts.ts).
+      const name = `${posix.basename(file, '.po')}.${part}`;
+      return `export default (globalThis.usherMessages ??= {})['${name}'] = ${literalOf(Object.fromEntries(messages), numbers.size)};`;
     },
   };
 }
 
 /** Numbered messages are an array with holes, which is smaller than their keys. */
-function moduleOf(messages: Record<string, unknown>, count: number): string {
+function literalOf(messages: Record<string, unknown>, count: number): string {
   const items = Array.from({ length: count }, (_, number) => JSON.stringify(messages[number]) ?? '');
-  return `export default ${count > 0 ? `{ ...[${items.join()}] }` : JSON.stringify(messages)};`;
+  return count > 0 ? `{ ...[${items.join()}] }` : JSON.stringify(messages);
 }
 
 /** A catalogue's file is named after its language, which the service worker relies on. */

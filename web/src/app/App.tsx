@@ -8,13 +8,13 @@ import { patiently } from '@/lib/patiently';
 import { wayIn } from '@/lib/router';
 import { CrashBoundary } from './CrashBoundary';
 import { Frame } from './Frame';
-import { OrdersIcon, ShowsIcon, SignInIcon, TicketIcon } from './Icons';
-import { later } from './later';
+import { OrdersIcon, SignInIcon, TicketIcon } from './Icons';
+import { early, later } from './later';
 import { operator_places } from './operatorTabs';
-import { ListPage } from './pages/ListPage';
 import type { Route } from './routes';
 import './translated';
 
+const list = () => import('./pages/ListPage');
 const ticket = () => import('./pages/TicketPage');
 const order = () => import('./pages/OrderPage');
 const payment = () => import('@/features/orders/PaymentPanel');
@@ -26,6 +26,8 @@ const selling = () => import('./pages/organiser/selling');
 const manage = () => import('./pages/organiser/ManageShowPage');
 const office = () => import('./pages/organiser/office');
 const production = () => import('./pages/organiser/ManageProductionPage');
+
+const ListPage = early(list, 'ListPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
 const routes: Route[] = [
@@ -48,13 +50,13 @@ const routes: Route[] = [
   ['/auth/forgot', 'buyer', later(account, 'ForgotPage')],
   ['/auth/reset', 'buyer', later(account, 'ResetPage')],
   ['/auth/confirm', 'buyer', later(account, 'ConfirmPage')],
-  ['/shows', 'buyer', later(() => import('./pages/ShowsPage'), 'ShowsPage'), { rank: 2, label: msg`Shows`, icon: ShowsIcon }],
+  ['/shows', 'buyer', ListPage],
   ['/shows/new', 'organiser', later(manage, 'NewShowPage')],
   ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 1, label: msg`My shows` }],
-  ['/shows/:id', 'buyer', later(() => import('./pages/ShowPage'), 'ShowPage')],
+  ['/shows/:id', 'buyer', early(() => import('./pages/ShowPage'), 'ShowPage')],
   ['/shows/:id/manage', 'organiser', later(manage, 'ManageShowPage')],
   ['/productions/new', 'organiser', later(production, 'NewProductionPage')],
-  ['/productions/:id', 'buyer', later(() => import('./pages/ProductionPage'), 'ProductionPage')],
+  ['/productions/:id', 'buyer', early(() => import('./pages/ProductionPage'), 'ProductionPage')],
   ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
   ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 4, label: msg`Box office`, needs: 'counter' }],
   ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Codes`, needs: 'edit' }],
@@ -79,4 +81,4 @@ export function App({ client }: { client: QueryClient }) {
 }
 
 /** What a buyer is likely to need next: for when the browser has nothing better to do. */
-export const fetchPages = () => void Promise.allSettled([ticket, order, payment, outcome, account, mine, notice].map((load) => patiently<unknown>(load)));
+export const fetchPages = () => void Promise.allSettled([list, ticket, order, payment, outcome, account, mine, notice].map((load) => patiently<unknown>(load)));

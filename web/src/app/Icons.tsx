@@ -14,11 +14,6 @@ export const TicketIcon = () => (
     <path d="M3 6h11.5a1.8 1.8 0 0 0 3.5 0H21v12h-3a1.8 1.8 0 0 0-3.5 0H3zM16.2 10.5v3" />
   </Icon>
 );
-export const ShowsIcon = () => (
-  <Icon>
-    <path d="M4 5h16v16H4zM4 10h16M8 3v4M16 3v4" />
-  </Icon>
-);
 export const OrdersIcon = () => (
   <Icon>
     <path d="M6 3h12v18l-3-2-3 2-3-2-3 2zM9.5 8h5M9.5 12h5" />

@@ -3,7 +3,7 @@ import { type InfiniteData, QueryClient } from '@tanstack/react-query';
 import { keepListsCurrent } from '@/features/tickets/cache';
 import { isTransient, waitAfter } from '@/lib/api';
 import { learnServerTime } from '@/lib/clock';
-import { default_search, keys, type Page } from '@/lib/keys';
+import { default_search, keys, type Page, programme_path } from '@/lib/keys';
 import type { InitialState, Ticket } from '@/lib/schema';
 
 const retry_ms_max = 5_000;
@@ -32,6 +32,11 @@ export function createQueryClient(initial: InitialState | null): QueryClient {
     const list: InfiniteData<Page<Ticket>, string> = { pages: [initial.tickets], pageParams: [''] };
     client.setQueryData(keys.ticketList(default_search), list);
   }
+  const { shows, show, production } = initial;
+  // These are only the first posters, so the list is read again unless there are none.
+  if (shows) client.setQueryData(keys.showList(programme_path), { pages: [{ data: shows }], pageParams: [programme_path] }, shows.length > 0 ? { updatedAt: 1 } : {});
+  if (show) client.setQueryData(keys.show(show.id), show);
+  if (production) client.setQueryData(keys.production(production.id), production);
   return client;
 }
 

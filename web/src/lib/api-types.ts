@@ -1247,6 +1247,53 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/shows/{id}/picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The show's picture. */
+        get: operations["getShowPicture"];
+        /**
+         * Upload the show's picture.
+         * @description The body is a JPEG, PNG or WebP file, whatever its `Content-Type`. More than 20 MiB or 70
+         *     megapixels get 413 `picture_too_large`. Another format gets 415 and a damaged file 400, both
+         *     with `invalid_picture`.
+         */
+        put: operations["setShowPicture"];
+        post?: never;
+        /** Remove the show's picture. */
+        delete: operations["removeShowPicture"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/resales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The show's tickets that their holders offer, the cheapest first. */
+        get: operations["listShowResales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/shows/{id}/availability": {
         parameters: {
             query?: never;
@@ -1774,6 +1821,33 @@ export interface paths {
         put: operations["importProductionSeats"];
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The production's picture, for members. */
+        get: operations["getProductionPicture"];
+        /**
+         * Upload the production's picture, which its dates share.
+         * @description The body is a JPEG, PNG or WebP file, whatever its `Content-Type`. More than 20 MiB or 70
+         *     megapixels get 413 `picture_too_large`. Another format gets 415 and a damaged file 400, both
+         *     with `invalid_picture`.
+         */
+        put: operations["setProductionPicture"];
+        post?: never;
+        /** Remove the production's picture. */
+        delete: operations["removeProductionPicture"];
         options?: never;
         head?: never;
         patch?: never;
@@ -3677,6 +3751,9 @@ export interface components {
          *     - `invalid_invoice_details`: The seller's invoice details are not valid, or are missing.
          *     - `invalid_message`: The message is not valid, or cannot be sent for this show.
          *     - `too_many_messages`: The show's quota of messages is used up.
+         *     - `picture_too_large`: The picture has too many bytes or pixels.
+         *     - `invalid_picture`: The file is damaged, or is not a JPEG, PNG or WebP picture.
+         *     - `pictures_unavailable`: The node cannot run libvips.
          *     - `idempotency_key_reused`: The key was used for another request.
          *     - `timed_out`: The request timed out before it was processed; nothing was done.
          *     - `overloaded`: The service is busy; nothing was done.
@@ -4373,6 +4450,24 @@ export interface components {
             /** @description The wheelchair and companion places among them, which have to be chosen. Absent if there are none. */
             accessible?: number;
         };
+        /** @description The paths of two JPEG files. They change when the picture does. */
+        Picture: {
+            /** @description Its longer side has at most 1,400 pixels. */
+            large: string;
+            /** @description Its longer side has at most 640 pixels. */
+            small: string;
+        };
+        /** @description Order it with `ticketId`. A place without a seat has only the required fields. */
+        ShowResale: {
+            id: components["schemas"]["Id"];
+            category: string;
+            price: number;
+            /** @description The position of the seat in the plan, from 0. */
+            index?: number;
+            section?: string;
+            row?: string;
+            seat?: string;
+        };
         Show: {
             id: components["schemas"]["Id"];
             version: components["schemas"]["Version"];
@@ -4380,6 +4475,9 @@ export interface components {
             status: components["schemas"]["ShowStatus"];
             title: string;
             description: string;
+            /** @description The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description. */
+            descriptionHtml?: string;
+            picture?: components["schemas"]["Picture"];
             venue: string;
             organizer: string;
             timeZone: string;
@@ -4508,7 +4606,7 @@ export interface components {
             /** @description For members. Why a change for all dates does not apply to it. */
             problem?: string;
         };
-        /** @description The fields that are not required are for members. */
+        /** @description The fields that are not required are for members, except `descriptionHtml` and `picture`. */
         Production: {
             id: components["schemas"]["Id"];
             userId: string;
@@ -4518,6 +4616,9 @@ export interface components {
             timeZone: string;
             description: string;
             organizer: string;
+            /** @description As for a show. */
+            descriptionHtml?: string;
+            picture?: components["schemas"]["Picture"];
             address: string;
             doorsMinutesBefore?: number | null;
             durationMinutes?: number | null;
@@ -5552,6 +5653,12 @@ export interface components {
                 /** @description The cursor for `after`, when there may be more. */
                 next: string | null;
             } | null;
+            /** @description On the home page, enough of `GET /api/shows` for the first posters, with empty descriptions. */
+            shows?: components["schemas"]["Show"][];
+            /** @description On the page of a show. */
+            show?: components["schemas"]["Show"];
+            /** @description On the page of a production. */
+            production?: components["schemas"]["Production"];
             config: components["schemas"]["Config"];
             /** Format: date-time */
             serverTime: string;
@@ -9235,6 +9342,140 @@ export interface operations {
             default: components["responses"]["Refused"];
         };
     };
+    getShowPicture: {
+        parameters: {
+            query?: {
+                size?: "large" | "small";
+                /** @description Names the present picture, for caches. The paths in `picture` have it. */
+                v?: string;
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The picture. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setShowPicture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeShowPicture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listShowResales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description At most 1,000 offers. The list may be a second old. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowResale"][];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
     getAvailability: {
         parameters: {
             query?: {
@@ -10330,6 +10571,116 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Production"] | components["schemas"]["SeatPreview"] | components["schemas"]["SeatColumns"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getProductionPicture: {
+        parameters: {
+            query?: {
+                size?: "large" | "small";
+                /** @description Names the present picture, for caches. The paths in `picture` have it. */
+                v?: string;
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The picture. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setProductionPicture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The production. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeProductionPicture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The production. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
                 };
             };
             400: components["responses"]["BadRequest"];

@@ -8,10 +8,15 @@ export interface TicketSearch {
 
 export const default_search: TicketSearch = { q: '', sort: '-created' };
 
+export const programme_path = '/api/shows?limit=24';
+
 export const keys = {
   session: ['session'] as const,
   config: ['config'] as const,
   shows: ['shows'] as const,
+  show: (id: string) => ['shows', id] as const,
+  production: (id: string) => ['shows', 'production', id] as const,
+  showList: (path: string, organisation = '') => ['shows', 'list', path, organisation] as const,
   tickets: ['tickets'] as const,
   ticketLists: ['tickets', 'for-sale'] as const,
   ticketList: (search: TicketSearch) => ['tickets', 'for-sale', search] as const,

@@ -29,7 +29,9 @@ function preferredLanguage(): string {
 }
 
 async function load(language: string, part: Part): Promise<void> {
-  i18n.load(language, (await catalogues[part][`../locales/${language}.po`]?.()) ?? {});
+  // Even an import that needs no request ends in a later task, so the browser could paint an empty page first.
+  const early = (globalThis as { usherMessages?: Record<string, Messages> }).usherMessages?.[`${language}.${part}`];
+  i18n.load(language, early ?? (await catalogues[part][`../locales/${language}.po`]?.()) ?? {});
 }
 
 async function activate(language: string): Promise<void> {
@@ -49,6 +51,7 @@ export async function startLanguage(): Promise<void> {
 export async function chooseLanguage(language: string): Promise<void> {
   await activate(language);
   writeStored('local', storage_name, language);
+  document.cookie = `usher_language=${language};path=/;max-age=31536000;samesite=lax`; // the node sends that language with the page
 }
 
 export function loadOrganiserMessages(): Promise<void> {

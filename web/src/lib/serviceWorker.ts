@@ -27,10 +27,10 @@ const isNeeded = (name: string): boolean => !name.startsWith('assets/messages.')
 async function install(): Promise<void> {
   const cache = await caches.open(cache_name);
   await cache.addAll(BUILD_FILES.filter(isNeeded).map((name) => `/${name}`));
-  const page = await fetch(shell, { credentials: 'omit' });
+  const page = await fetch(shell, { credentials: 'omit', headers: { 'Accept-Language': language } });
   const html = await page.clone().text();
   // During an upgrade it may come from another build. The browser installs again later.
-  const script = /src="\/(assets\/[^"]+)"/.exec(html)?.[1] ?? '';
+  const script = /src="\/(assets\/(?!messages\.)[^"]+)"/.exec(html)?.[1] ?? '';
   if (!BUILD_FILES.includes(script) || !html.includes('"config"')) throw new Error('the page is incomplete or of another build');
   await cache.put(shell, page);
   await self.skipWaiting();

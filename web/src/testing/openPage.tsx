@@ -3,6 +3,7 @@ import { render } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { App } from '@/app/App';
 import { createQueryClient } from '@/app/boot';
+import '@/app/pages/ListPage';
 import type { InitialState } from '@/lib/schema';
 import { FakeFeed } from './FakeFeed';
 import { config, type FakeServer } from './fakeServer';
@@ -12,6 +13,7 @@ export function openPage(path: string, server: FakeServer, initial: Partial<Init
   const state: InitialState | null = initial && {
     currentUser: server.user,
     tickets: null,
+    ...(path === '/' ? { shows: [] } : {}),
     config,
     serverTime: new Date().toISOString(),
     ...initial,

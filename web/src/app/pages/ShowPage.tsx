@@ -9,8 +9,8 @@ import { BuyTickets } from '@/features/shows/BuyTickets';
 import { CodeEntry } from '@/features/shows/code/CodeEntry';
 import { useCode } from '@/features/shows/code/useCode';
 import { isPresale, offersOf } from '@/features/shows/offers';
+import { Resales, useResales } from '@/features/shows/Resales';
 import { ShowFrame } from '@/features/shows/ShowFrame';
-import css from '@/features/shows/shows.module.css';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
 import { Link } from '@/lib/router';
@@ -18,6 +18,7 @@ import { useIsOurs } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { showStates } from '@/features/shows/states';
+import { earlyPages } from '../later';
 
 export function ShowPage({ id }: { id: string }) {
   const isOurs = useIsOurs();
@@ -31,7 +32,7 @@ export function ShowPage({ id }: { id: string }) {
     </>
   );
   return (
-    <ShowFrame id={id} links={links}>
+    <ShowFrame id={id} isForBuyer links={links}>
       {(show) => <Sale show={show} />}
     </ShowFrame>
   );
@@ -45,20 +46,15 @@ function Sale({ show: withoutCode }: { show: Show }) {
   const isSelling = status === 'on_sale' || status === 'scheduled';
   // The waiting list takes no code, so it has no hidden categories.
   const soldOut = offersOf(show, live).filter((offer) => hasPlaces(offer) && !offer.hidden && offer.left === 0);
-  const about = [show.description, show.organizer && t`Presented by ${{ organizer: show.organizer }}`].filter(Boolean).join('\n');
+  const resales = useResales(show);
   const tickets = (isSelling || status === 'draft') && (
     <>
-      <BuyTickets show={show} />
+      <BuyTickets show={show} resales={resales} />
       {status === 'on_sale' && <WaitingList showId={show.id} categories={soldOut.map(({ name }) => name)} />}
     </>
   );
   return (
     <>
-      {about && (
-        <p className={css.description} dir="auto">
-          {about}
-        </p>
-      )}
       {status !== 'on_sale' && (
         <Notice tone="wait" title={showStates()[status]}>
           {status === 'scheduled' && show.saleOpensAt
@@ -68,7 +64,8 @@ function Sale({ show: withoutCode }: { show: Show }) {
       )}
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
       {isSelling && <CodeEntry code={code} />}
-      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id}>{tickets}</WaitingRoom> : tickets}
+      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
+      <Resales offers={resales} />
     </>
   );
 }
@@ -85,3 +82,5 @@ function OwnHolds({ showId }: { showId: string }) {
       </Notice>
     ));
 }
+
+earlyPages.ShowPage = ShowPage;

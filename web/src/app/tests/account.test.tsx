@@ -160,7 +160,7 @@ test('the link that signs out does it once: not to who comes later, nor on the w
   expect(main.queryByText(/^Signing out/)).not.toBeInTheDocument();
 
   await user.click(screen.getByRole('link', { name: 'For sale' }));
-  await screen.findByText('No single tickets are listed');
+  await screen.findByText('Nothing is for sale yet');
   window.history.back();
   expect(await main.findByText('Signed in as bela@example.com')).toBeInTheDocument();
   expect(server.requests('POST /api/users/signout')).toHaveLength(1);

@@ -10,7 +10,7 @@ test('each area has its own navigation, with one way in and one way back', async
   const { user } = openPage('/', server);
   const places = () => within(screen.getByRole('navigation')).getAllByRole('link').map(({ textContent }) => textContent);
   const follow = (name: string) => user.click(screen.getByRole('link', { name }));
-  expect(places()).toEqual(['For sale', 'Shows', 'My tickets', 'Sell']);
+  expect(places()).toEqual(['For sale', 'My tickets', 'Sell']);
   await follow('Sell');
   expect(places()).toEqual(['My shows', 'Listings', 'Sales', 'Box office', 'Check-in', 'Audience', 'Codes', 'Invoices', 'Organisation']);
   expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('My shows');
@@ -19,5 +19,5 @@ test('each area has its own navigation, with one way in and one way back', async
   await follow('Money');
   expect([window.location.search, screen.getByRole('link', { current: 'page' }).textContent]).toEqual(['?tab=money', 'Money']);
   await follow('Back to the shop');
-  expect(places()).toEqual(['For sale', 'Shows', 'My tickets', 'Sell']);
+  expect(places()).toEqual(['For sale', 'My tickets', 'Sell']);
 });

@@ -135,7 +135,7 @@ test('how much was found is said once for each search, not whenever somebody buy
 
 test('an empty shop says so and offers to sell', async () => {
   openPage('/', server);
-  expect(await screen.findByText('No single tickets are listed')).toBeInTheDocument();
+  expect(await screen.findByText('Nothing is for sale yet')).toBeInTheDocument();
   expect(screen.getByRole('link', { name: 'Sell a ticket' })).toHaveAttribute('href', '/tickets/new');
 });
 

@@ -1,7 +1,7 @@
 // One order for any mix of quantities and chosen seats.
 import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useCallback, useMemo } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
@@ -13,8 +13,9 @@ import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { navigate, wayIn } from '@/lib/router';
 import type { Order } from '@/lib/schema';
+import { seatText } from '@/lib/seat';
 import { useCurrency, useCurrentUser } from '@/lib/session';
-import { hasPlaces, planQuery, type Show } from './api';
+import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
@@ -43,9 +44,10 @@ const countOf = (cart: Cart, { number }: Offer): number => (cart.quantities[numb
 const sumOf = (offers: Offer[], amountOf: (offer: Offer) => number): number => offers.reduce((sum, offer) => sum + amountOf(offer), 0);
 const codeLimitText = (count: number): string => t`The code is for at most ${plural(count, { one: '# ticket', other: '# tickets' })}.`;
 
-export function BuyTickets({ show }: { show: Show }) {
+/** A visitor who `isWaiting` can choose, but not order yet. */
+export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; resales: Resale[]; isWaiting?: boolean }) {
   const currency = useCurrency();
-  const live = useAvailability(show, 'live');
+  const live = useAvailability(show, isWaiting ? 'idle' : 'live');
   const plan = useQuery(planQuery(show));
   const hall = useMemo(() => plan.data && unpack(plan.data, show.seatKinds), [plan.data, show.seatKinds]);
   const offers = useMemo(() => offersOf(show, live), [show, live]);
@@ -82,7 +84,7 @@ export function BuyTickets({ show }: { show: Show }) {
         {show.limitPerBuyer !== null && <p className={css.small}>{t`At most ${plural({ count: show.limitPerBuyer }, { one: '# ticket', other: '# tickets' })} per buyer.`}</p>}
         {mostWithCode < most && <p className={css.small}>{codeLimitText(mostWithCode)}</p>}
       </Panel>
-      {hall && <OwnSeats {...shop} hall={hall} fullText={fullText} />}
+      {hall && <OwnSeats {...shop} hall={hall} resales={resales} fullText={fullText} />}
       {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
       {/* After the map, which would otherwise move under a finger. */}
       {hall && seats.length > 0 && (
@@ -99,8 +101,9 @@ export function BuyTickets({ show }: { show: Show }) {
           )}
         </p>
         {isOverCode && <Notice tone="bad">{codeLimitText(mostWithCode)}</Notice>}
+        {isWaiting && <p>{t`You can order when it is your turn. Nothing is reserved until then.`}</p>}
         {/* The server refuses a code that applies to none of the tickets. */}
-        {(show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
+        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
       </div>
     </div>
   );
@@ -155,15 +158,19 @@ function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop &
   );
 }
 
-function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, priced }: Shop & { hall: Hall; fullText: string | null }) {
+function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, priced, resales }: Shop & { hall: Hall; resales: Resale[]; fullText: string | null }) {
+  const currency = useCurrency();
+  const resold = useMemo(() => new Map(resales.map((offer) => [offer.index, offer])), [resales]);
+  const [tapped, setTapped] = useState(-1);
   const chosen = useMemo(() => new Set(seats.map(({ index }) => index)), [seats]);
   const offered = useMemo(() => hall.categories.map((name) => offersFor(offers, name)), [hall, offers]);
   const stateOf = useCallback(
-    ({ index, kind, category }: Seat): SeatState => (chosen.has(index) ? 'chosen' : offered[category]?.length && (bits ? isSet(bits, index) : kind !== 'unsold') ? 'free' : 'taken'),
-    [bits, chosen, offered],
+    ({ index, kind, category }: Seat): SeatState => (chosen.has(index) ? 'chosen' : resold.has(index) ? 'resale' : offered[category]?.length && (bits ? isSet(bits, index) : kind !== 'unsold') ? 'free' : 'taken'),
+    [bits, chosen, offered, resold],
   );
   const legend = offered.map(([first]) => (first ? priced(first) : ''));
   const onToggle = (seat: Seat) => {
+    setTapped(seat.index);
     const others = cart.seats.filter(({ index }) => index !== seat.index);
     const offer = offered[seat.category]?.find((each) => roomFor(each) > 0);
     if (stateOf(seat) !== 'free') change({ seats: others });
@@ -171,11 +178,17 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
     else if (fullText) announce(fullText);
   };
   const choice = { hall, legend, stateOf, onToggle };
+  const resale = resold.get(tapped);
   return (
     <section className={css.stack}>
       <h2>{t`Or choose your own seats`}</h2>
       <SeatList {...choice} />
-      <SeatMap {...choice} />
+      <SeatMap {...choice} hasResales={resales.some(({ seat }) => seat)} />
+      {resale && (
+        <Notice title={`${seatText(resale)} · ${money(resale.price, currency)}`} actions={<ButtonLink to={`/tickets/${resale.id}`}>{t`Go to this resale`}</ButtonLink>}>
+          {t`Another buyer is reselling this seat. You pay for it in a separate order.`}
+        </Notice>
+      )}
       {fullText && <p>{fullText}</p>}
     </section>
   );

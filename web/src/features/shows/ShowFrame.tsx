@@ -5,17 +5,19 @@ import type { ReactNode } from 'react';
 import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
 import { timeBeside, venueTime } from '@/lib/venueTime';
 import { type Show, showQuery } from './api';
+import { Presentation } from './Presentation';
 import css from './shows.module.css';
 
 interface Props {
   id: string;
+  isForBuyer?: boolean;
   links: (show: Show) => ReactNode;
   children: (show: Show) => ReactNode;
 }
 
 const cancelling_poll_ms = 3_000;
 
-export function ShowFrame({ id, links, children }: Props) {
+export function ShowFrame({ id, isForBuyer = false, links, children }: Props) {
   const query = useQuery({ ...showQuery(id), refetchInterval: ({ state }) => state.data?.cancellationFinished === false && cancelling_poll_ms });
   const show = query.data;
   if (!show) return query.failureReason ? <LoadFailure error={query.failureReason} retry={() => void query.refetch()} /> : <TicketSkeletons count={1} />;
@@ -30,12 +32,15 @@ export function ShowFrame({ id, links, children }: Props) {
       {times && <span>{times}</span>}
     </>
   );
+  const head = (
+    <PageHead title={<bdi>{show.title}</bdi>} lead={lead}>
+      <div className={css.row}>{links(show)}</div>
+    </PageHead>
+  );
   return (
     <div className={css.frame}>
       <Page title={show.title}>
-        <PageHead title={<bdi>{show.title}</bdi>} lead={lead}>
-          <div className={css.row}>{links(show)}</div>
-        </PageHead>
+        {isForBuyer ? <Presentation of={show}>{head}</Presentation> : head}
         {children(show)}
       </Page>
     </div>

@@ -1,4 +1,7 @@
 // A list has one card for each production, however many of its dates the list holds.
+import { infiniteQueryOptions } from '@tanstack/react-query';
+import { type Answer, type Options, send } from '@/lib/api';
+import { keys } from '@/lib/keys';
 import type { Show } from './api';
 
 export interface Card {
@@ -23,3 +26,25 @@ export function cardsOf(shows: Show[]): Card[] {
   }
   return [...cards.values()];
 }
+
+const cards_wanted = 12;
+const requests_max = 8;
+
+/** The dates of a production make one card, so it reads on until there are enough cards for a page. */
+async function readCards(path: string, options: Options): Promise<Answer<Show[]>> {
+  let page = await send<Show[]>('GET', path, options);
+  for (let requests = 1; page.rest && requests < requests_max && page.data.some(({ productionId }) => productionId) && cardsOf(page.data).length < cards_wanted; ++requests) {
+    const next = await send<Show[]>('GET', page.rest, options);
+    page = { ...next, data: [...page.data, ...next.data] };
+  }
+  return page;
+}
+
+export const showListQuery = (path: string, organisation?: string) =>
+  infiniteQueryOptions({
+    queryKey: keys.showList(path, organisation),
+    queryFn: ({ pageParam, signal }) => readCards(pageParam, { signal, organisation }),
+    initialPageParam: path,
+    getNextPageParam: (page) => page.rest,
+    staleTime: 0,
+  });

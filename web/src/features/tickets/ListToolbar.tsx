@@ -1,6 +1,6 @@
 // Search and order of the list. Both live in the address, so that a list can be linked to.
 import { t } from '@lingui/core/macro';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { TicketSearch, TicketSort } from '@/lib/keys';
 import css from './TicketGrid.module.css';
 
@@ -8,7 +8,12 @@ export const sortNames = () => ({ '-created': t`Newest first`, created: t`Oldest
 
 const typing_pause_ms = 220;
 
-export function ListToolbar({ search, onChange }: { search: TicketSearch; onChange: (search: TicketSearch) => void }) {
+interface Props {
+  search: TicketSearch;
+  onChange: (search: TicketSearch) => void;
+}
+
+export function ListToolbar({ search, onChange, children }: Props & { children: ReactNode }) {
   const [text, setText] = useState(search.q);
   const [shown, setShown] = useState(search.q);
   if (shown !== search.q) {
@@ -41,14 +46,20 @@ export function ListToolbar({ search, onChange }: { search: TicketSearch; onChan
           enterKeyHint="search"
         />
       </div>
-      <div className={css.sorts} role="radiogroup" aria-label={t`Sort by`}>
-        {(Object.keys(sortNames()) as TicketSort[]).map((sort) => (
-          <label key={sort}>
-            <input type="radio" name="sort" checked={search.sort === sort} onChange={() => onChange({ ...search, sort })} />
-            <span>{sortNames()[sort]}</span>
-          </label>
-        ))}
-      </div>
+      {children}
+    </div>
+  );
+}
+
+export function SortChoice({ search, onChange }: Props) {
+  return (
+    <div className={css.sorts} role="radiogroup" aria-label={t`Sort by`}>
+      {(Object.keys(sortNames()) as TicketSort[]).map((sort) => (
+        <label key={sort}>
+          <input type="radio" name="sort" checked={search.sort === sort} onChange={() => onChange({ ...search, sort })} />
+          <span>{sortNames()[sort]}</span>
+        </label>
+      ))}
     </div>
   );
 }

@@ -96,7 +96,7 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
       state={state}
       stamp={state === 'open' ? null : { text: isResale ? t`Not for sale` : state === 'sold' ? t`Sold` : t`On hold`, tone: state === 'sold' ? 'bad' : 'quiet' }}
       fresh={ticket.fresh ?? false}
-      note={user && user.id === ticket.userId ? t`Your ticket` : t`Admit one`}
+      note={user && user.id === ticket.userId ? t`Your ticket` : ticket.showId ? t`Verified resale` : t`Admit one`}
     />
   );
 });
@@ -107,19 +107,7 @@ function NothingFor({ search: { q }, onClear }: { search: TicketSearch; onClear:
       {t`Try a shorter search. New tickets that match will show up by themselves.`}
     </Empty>
   ) : (
-    <Empty
-      title={t`No single tickets are listed`}
-      action={
-        <>
-          <ButtonLink look="primary" to="/shows">
-            {t`Browse shows`}
-          </ButtonLink>
-          <ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>
-        </>
-      }
-    >
-      {t`Each show sells its tickets on its own page.`}
-    </Empty>
+    <Empty title={t`Nothing is for sale yet`} action={<ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>} />
   );
 }
 

@@ -1,4 +1,4 @@
-// Shows its children once the show's waiting room has admitted the user. A cookie carries the place.
+// Shows its children once the show's waiting room has admitted the user, and `meanwhile` until then. A cookie carries the place.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
@@ -22,7 +22,7 @@ const openingText = (ms: number): string =>
     ? t`The sale opens in less than a minute. Everyone here by then is put in random order.`
     : t`The sale opens in about ${{ duration: roughly(ms) }}. Everyone here by then is put in random order.`;
 
-export function WaitingRoom({ showId, children }: { showId: string; children?: ReactNode }): ReactNode {
+export function WaitingRoom({ showId, meanwhile, children }: { showId: string; meanwhile?: ReactNode; children?: ReactNode }): ReactNode {
   const user = useCurrentUser();
   const client = useQueryClient();
   const queryKey = ['queue', showId, user?.id];
@@ -41,14 +41,20 @@ export function WaitingRoom({ showId, children }: { showId: string; children?: R
   });
   const change = useMutation({ mutationFn: visit, onSuccess: (next) => client.setQueryData(queryKey, next) });
 
+  const waiting = (notice: ReactNode): ReactNode => (
+    <>
+      {notice}
+      {meanwhile}
+    </>
+  );
   if (user === null) {
-    return (
+    return waiting(
       <Notice title={t`This show has a waiting room`} actions={<ButtonLink look="primary" to={wayIn()}>{t`Sign in to join`}</ButtonLink>}>
         {t`Sign in to take a place. Everyone who joins before the sale opens has the same chance.`}
       </Notice>
     );
   }
-  if (!place) return error ? <ErrorNotice error={error} /> : <Notice tone="wait" title={t`Finding your place…`} />;
+  if (!place) return waiting(error ? <ErrorNotice error={error} /> : <Notice tone="wait" title={t`Finding your place…`} />);
   if (place.status === 'open' || place.status === 'admitted') {
     return (
       <>
@@ -63,7 +69,7 @@ export function WaitingRoom({ showId, children }: { showId: string; children?: R
       {isOutside ? t`Join the line again` : t`Leave the line`}
     </Button>
   );
-  return (
+  return waiting(
     <>
       {isOutside ? (
         <Notice title={t`You are no longer in line`} actions={action} />

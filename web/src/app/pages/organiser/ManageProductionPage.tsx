@@ -8,6 +8,7 @@ import { AddDates } from '@/features/shows/productions/AddDates';
 import { DateList } from '@/features/shows/productions/DateList';
 import { ProductionControls } from '@/features/shows/productions/ProductionControls';
 import { ProductionFrame } from '@/features/shows/productions/ProductionFrame';
+import { PictureForm } from '@/features/shows/seller/PictureForm';
 import { PriceList } from '@/features/shows/seller/PriceList';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
 import { SeatMarks } from '@/features/shows/seller/SeatMarks';
@@ -83,6 +84,7 @@ function Controls({ production }: { production: OwnProduction }): ReactNode {
       )}
       {isOpen && production.seats > 0 && !hasUnsavedSeats && may('sales') && <SeatMarks show={production} />}
       {isOpen && <PriceList show={production} />}
+      {isOpen && may('edit') && <PictureForm show={production} />}
       {isOpen && may('edit') && (
         <>
           <Section title={t`More dates`}>

@@ -7,6 +7,7 @@ import { SellerHolds } from '@/features/holds/Holds';
 import { Payouts } from '@/features/sales/Payouts';
 import type { Show } from '@/features/shows/api';
 import { CopyShow } from '@/features/shows/seller/CopyShow';
+import { PictureForm } from '@/features/shows/seller/PictureForm';
 import { PriceList } from '@/features/shows/seller/PriceList';
 import { SalesView } from '@/features/shows/seller/SalesView';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
@@ -89,6 +90,7 @@ function Controls({ show }: { show: Show }) {
       {!isDraft && isOpen && may('sales') && <SellerHolds showId={show.id} />}
       {isOpen && show.seats > 0 && !hasUnsavedSeats && may('sales') && <ShowSeatMarks show={show} />}
       {isOpen && <PriceList show={show} />}
+      {isOpen && may('edit') && <PictureForm show={show} />}
       {isOpen && may('edit') && (
         <Section title={t`Details`}>
           <ShowForm kind="show" show={show} onUnsaved={setUnsavedDetails} />

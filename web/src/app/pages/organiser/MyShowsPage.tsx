@@ -25,7 +25,7 @@ export function MyShowsPage() {
           )}
         </PageHead>
         <ApprovalNotice />
-        <ShowList manage path="/api/shows/mine?limit=24" organisation={organisation} />
+        <ShowList path="/api/shows/mine?limit=24" organisation={organisation} />
       </Page>
     </SignedIn>
   );

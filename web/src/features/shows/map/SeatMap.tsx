@@ -25,8 +25,8 @@ export interface SeatChoice {
   onToggle?: (seat: Seat) => void;
 }
 
-/** `hasHeld` explains the sign of held seats, which only sellers see. */
-export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: SeatChoice & { hasHeld?: boolean }) {
+/** An outline is a held seat on a seller's map, and a resale on a buyer's. `hasHeld` and `hasResales` explain it. */
+export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false, hasResales = false }: SeatChoice & { hasHeld?: boolean; hasResales?: boolean }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const helpId = useId();
   const stage = useMemo(() => stageSide(hall), [hall]);
@@ -59,7 +59,10 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: Se
     if (view.scale < mouse_scale_min) move(() => ({ x: seat.x, y: seat.y, scale: close_scale }));
     else if (!isInView(seat, view, -pitch)) move(() => ({ x: seat.x, y: seat.y }));
   };
-  const standingOf = (seat: Seat) => (legend[seat.category] === '' ? t`not for sale` : `${legend[seat.category]}, ${seatStates()[stateOf(seat)]}`);
+  const standingOf = (seat: Seat) => {
+    const state = stateOf(seat);
+    return state === 'resale' ? t`Resale` : legend[seat.category] === '' ? t`not for sale` : `${legend[seat.category]}, ${seatStates()[state]}`;
+  };
   const freeAfter = (index: number) => hall.seats.find((seat) => seat.index > index && stateOf(seat) === 'free');
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -85,9 +88,9 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: Se
             <span aria-hidden="true">{kind_signs[kind]}</span> <span>{kindNames()[kind]}</span>
           </li>
         ))}
-        {hasHeld && (
+        {(hasHeld || hasResales) && (
           <li>
-            <span aria-hidden="true">○</span> <span>{t`Held seat`}</span>
+            <span aria-hidden="true">○</span> <span>{hasHeld ? t`Held seat` : t`Resale`}</span>
           </li>
         )}
       </ul>

@@ -20,6 +20,8 @@ const seat_labels_from = 24;
 type Pen = CanvasRenderingContext2D;
 type StateOf = (seat: Seat) => SeatState;
 
+const isOutlined = (state: SeatState): boolean => state === 'held' || state === 'resale';
+
 export const isInView = ({ x, y }: Point, view: View, margin: number): boolean =>
   Math.abs(x - view.x) < view.width / 2 / view.scale + margin && Math.abs(y - view.y) < view.height / 2 / view.scale + margin;
 
@@ -55,7 +57,7 @@ function drawMarked(pen: Pen, seats: Seat[], view: View, stateOf: StateOf, { ink
   for (const seat of seats) {
     const state = stateOf(seat);
     if (state === 'chosen' || (state === 'taken' && seat.kind !== 'unsold')) continue;
-    pen.fillStyle = state === 'held' ? paper : colourOf(seat.category);
+    pen.fillStyle = isOutlined(state) ? paper : colourOf(seat.category);
     pen.strokeStyle = seat.kind === 'unsold' ? taken_colour : ink;
     shape(pen, seat, radius);
     pen.fill();
@@ -143,7 +145,7 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
 
   const seats = hall.seats.filter((seat) => isInView(seat, view, pitch));
   (view.scale * pitch < dots_from ? drawStrokes : drawDots)(pen, seats, stateOf);
-  drawMarked(pen, seats.filter((seat) => seat.kind !== 'ordinary' || stateOf(seat) === 'held'), view, stateOf, { ink, paper });
+  drawMarked(pen, seats.filter((seat) => seat.kind !== 'ordinary' || isOutlined(stateOf(seat))), view, stateOf, { ink, paper });
   Object.assign(pen, { fillStyle: ink, strokeStyle: paper, lineWidth: 4 / view.scale, lineJoin: 'round', textBaseline: 'middle' });
   drawRowNames(pen, seats, view, font);
   drawSectionNames(pen, hall, view, font);
@@ -161,7 +163,7 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
   pen.textAlign = 'center';
   pen.font = font(0.34 * pitch);
   for (const seat of seats.filter((each) => stateOf(each) !== 'taken' && each.kind !== 'unsold')) {
-    pen.fillStyle = stateOf(seat) === 'chosen' ? paper : stateOf(seat) === 'held' ? ink : '#fff';
+    pen.fillStyle = stateOf(seat) === 'chosen' ? paper : isOutlined(stateOf(seat)) ? ink : '#fff';
     pen.fillText(seat.label, seat.x, seat.y, 0.7 * pitch);
   }
 }

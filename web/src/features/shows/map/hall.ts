@@ -38,7 +38,7 @@ export interface Hall {
   width: number;
   height: number;
 }
-export type SeatState = 'free' | 'taken' | 'chosen' | 'held'; // only sellers can tell held from taken
+export type SeatState = 'free' | 'taken' | 'chosen' | 'resale' | 'held'; // only sellers can tell held from taken
 
 export function unpack({ firstTicketId, categories, ...plan }: SeatPlan, runs: SeatKindRun[] = []): Hall {
   const sections = plan.sections.map((name): Section => ({ name, rows: [], left: Infinity, right: 0, top: Infinity, bottom: 0 }));

@@ -4,17 +4,19 @@ import type { ReactNode } from 'react';
 import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
 import { send } from '@/lib/api';
 import { type Production, productionKey } from '../api';
+import { Presentation } from '../Presentation';
 import css from '../shows.module.css';
 
 interface Props {
   id: string;
+  isForBuyer?: boolean;
   links: (production: Production) => ReactNode;
   children: (production: Production) => ReactNode;
 }
 
 const pending_poll_ms = 2_000;
 
-export function ProductionFrame({ id, links, children }: Props): ReactNode {
+export function ProductionFrame({ id, isForBuyer = false, links, children }: Props): ReactNode {
   const { data: production, failureReason, refetch } = useQuery({
     queryKey: productionKey(id),
     queryFn: async ({ signal }) => (await send<Production>('GET', `/api/productions/${id}`, { signal })).data,
@@ -23,12 +25,15 @@ export function ProductionFrame({ id, links, children }: Props): ReactNode {
   });
   if (!production) return failureReason ? <LoadFailure error={failureReason} retry={() => void refetch()} /> : <TicketSkeletons count={1} />;
   const { title, venue, address } = production;
+  const head = (
+    <PageHead title={<bdi>{title}</bdi>} lead={<bdi>{address ? `${venue}, ${address}` : venue}</bdi>}>
+      <div className={css.row}>{links(production)}</div>
+    </PageHead>
+  );
   return (
     <div className={css.frame}>
       <Page title={title}>
-        <PageHead title={<bdi>{title}</bdi>} lead={<bdi>{address ? `${venue}, ${address}` : venue}</bdi>}>
-          <div className={css.row}>{links(production)}</div>
-        </PageHead>
+        {isForBuyer ? <Presentation of={production}>{head}</Presentation> : head}
         {children(production)}
       </Page>
     </div>

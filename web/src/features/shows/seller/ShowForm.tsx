@@ -4,10 +4,10 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type InputHTMLAttributes, useId, useMemo, useState } from 'react';
 import { approvalAction } from '@/components/Approval';
 import { Button } from '@/components/Button';
-import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { TextArea } from '@/components/TextArea';
 import { command } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import type { Currency } from '@/lib/format';
@@ -119,7 +119,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
   const minutes = (name: Name) => field(name, { inputMode: 'numeric' });
   const isShow = kind === 'show';
   const absent: readonly string[] = isShow ? minute_fields : ['startsAt', 'doorsAt', 'endsAt', 'saleClosesAt'];
-  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description' && !absent.includes(name)), ...pricing_fields, ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => !absent.includes(name)), ...pricing_fields, ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
 
   return (
     <Form label={t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
@@ -129,12 +129,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
         {field('address', { dir: 'auto' })}
         {field('organizer', { dir: 'auto' })}
       </div>
-      <div className={controls.field}>
-        <label className={controls.label} htmlFor={id}>
-          {fieldLabels().description}
-        </label>
-        <textarea id={id} className={controls.input} rows={3} dir="auto" value={valueOf('description')} onChange={(event) => setEdits({ ...edits, description: event.target.value })} />
-      </div>
+      <TextArea label={fieldLabels().description} hint={t`You can use Markdown: **bold**, *italic*, # heading, - list, [link](https://example.com).`} rows={5} value={valueOf('description')} errors={fieldErrors(error, 'description')} onChange={(event) => setEdits({ ...edits, description: event.target.value })} />
       {!isShow && !show && <DateFields dates={edits.dates ?? []} onChange={(dates) => setEdits({ ...edits, dates })} error={error} sent={save.variables?.dates} />}
       <div className={css.fields}>
         {isShow && time('startsAt')}

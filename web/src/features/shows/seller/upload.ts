@@ -1,4 +1,4 @@
-// Sends a file of seats. It uses XMLHttpRequest, because fetch reports no upload progress.
+// Sends a file of seats, or a picture. It uses XMLHttpRequest, because fetch reports no upload progress.
 import { t } from '@lingui/core/macro';
 import { ApiError, Unreachable } from '@/lib/api';
 import type { ErrorEntry } from '@/lib/schema';
@@ -10,10 +10,13 @@ export const isPlan = async (file: File) => /\.json$/i.test(file.name) || /^\s*\
 
 export async function upload<T>(path: string, file: File, onProgress: (share: number) => void): Promise<T> {
   if (file.size > file_bytes_max) throw new Error(t`The file is larger than 96 MiB.`);
-  const isJson = await isPlan(file);
+  return putFile(path, file, (await isPlan(file)) ? 'application/json' : 'text/csv', onProgress);
+}
+
+export async function putFile<T>(path: string, file: File, type: string, onProgress: (share: number) => void): Promise<T> {
   const request = new XMLHttpRequest();
   request.open('PUT', path);
-  request.setRequestHeader('Content-Type', isJson ? 'application/json' : 'text/csv');
+  request.setRequestHeader('Content-Type', type);
   request.responseType = 'json';
   request.timeout = upload_ms_max;
   request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / Math.max(1, total));
