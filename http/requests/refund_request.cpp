@@ -72,12 +72,12 @@ tl::expected<RefundRequest, BodyError> read_refund_request(const Request& reques
   if (!tickets) return tl::unexpected{tickets.error()};
   refund.tickets = *std::move(tickets);
   if (const JsonField* field = fields->find("amount")) {
-    if (!refund.tickets.empty() || body.value("relist", false))
-      return refund_error("An amount cannot be combined with ticketIds or relist", "amount");
+    if (!refund.tickets.empty())
+      return refund_error("An amount cannot be combined with ticketIds", "amount");
     const auto amount = refund_amount(*field, limits);
     if (!amount) return tl::unexpected{amount.error()};
     refund.amount = *amount;
-    refund.relist = false;
+    refund.relist = body.value("relist", false);
   }
   return refund;
 }

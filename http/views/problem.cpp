@@ -123,9 +123,10 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::refund_in_progress:
       return {409, code::refund_in_progress, "The ticket is being refunded"};
     case Rejection::refund_too_large:
-      return {400, code::refund_too_large,
-              "The amount is more than is left of the payment. A seller cannot refund the price of "
-              "a resold ticket"};
+      return {
+          400, code::refund_too_large,
+          "The amount is more than is left of the payment. That excludes what is already owed, "
+          "which a refund without an amount pays, and for a seller the price of any resold ticket"};
     case Rejection::awaits_reconciliation:
       return {409, code::awaits_reconciliation,
               "No money moves until the restored shop is reconciled"};

@@ -49,8 +49,8 @@ def with_date_and_venue(mail):
 
 def with_valid_tickets(mail):
     """Release 0.3.0 did not say which tickets a refund leaves."""
-    left = {"Refund: full": "You still have 1 of the 2 tickets. The order shows which.\r\n",
-            "Refund: cancelled": "The ticket is no longer valid.\r\n"
+    left = {"Refund: full": "1 of the 2 tickets stays valid. The order shows which.\r\n",
+            "Refund: cancelled": "The show is cancelled, and its tickets are no longer valid.\r\n"
             }.get(mail["Subject"].split(",")[0], "")
     return mail | {"text": mail["text"].replace("to show it.\r\n", f"to show it.\r\n{left}")}
 

@@ -3,6 +3,7 @@ import unittest
 from functools import partial
 
 from ledger_shop import DIRECT, HELD, LedgerShop
+from person import places
 from shared_shop import together
 
 RACES = 12
@@ -37,6 +38,45 @@ class AmountsAndVoiding(Refunding):
                          ["201", "400 refund_too_large", "201"])
         self.assert_results(0, 0, 0, 0)
         self.settles_at(lambda: self.seller.scan(ticket), "410 ticket_void")
+
+    def test_the_refund_that_leaves_nothing_can_put_all_places_back_on_sale(self):
+        first, _ = self.book(self.ann, 2)
+        [single] = self.book(self.ben)
+        self.assertEqual([self.refund(first, amount=130, relist=True), self.available(self.show),
+                          self.refund(first, ticketIds=[first["id"]]),
+                          self.refund(single, amount=100, relist=True)], ["201", 47, "201", "201"])
+        self.settles_at(lambda: self.available(self.show), 50)
+        self.assert_results(0, 0, 0, 0)
+
+    def test_a_reseller_is_told_which_ticket_ends_and_that_a_cancellation_undoes_the_resale(self):
+        resold, other = self.book(self.ann, 2)
+        friend = self.person()
+        friend.resell(self.ann.transfer(resold, friend), 60)
+        self.ben.buy(resold["id"])
+        self.settles_at(lambda: "resold" in str(self.sale(other)["items"]), True)
+        self.seller.refund(other)
+        self.assertIn("The ticket is no longer valid", self.only_mail(self.ann, "Refund").text)
+        self.seller.does("POST", f"shows/{self.show}/cancel")
+        self.assertRegex(self.only_mail(friend, "Resale undone").text, r"cancelled.*60\.00")
+        self.settles_at(lambda: ["show is cancelled" in mail.text
+                                 for mail in self.received(self.ann, "Refund")], [False, True])
+
+    def test_a_seller_is_told_when_a_chargeback_takes_money_that_was_refunded_already(self):
+        order = self.ann.hold(self.show, 2)["id"]
+        self.ann.does("POST", "payments", orderId=order, paymentMethod="pm_card_laterDispute")
+        self.seller.does("POST", f"orders/{order}/refunds", amount=50)
+        self.operator.does("POST", f"orders/{order}/payment/sync")
+        self.assertIn("more than the buyer paid",
+                      self.only_mail(self.seller, "Payment charged back").text)
+
+    def test_a_cash_buyer_with_a_void_ticket_or_a_corrected_address_hears_of_a_cancellation(self):
+        order = self.seller.does("POST", "box-office/sales", **places(self.show), payment="cash",
+                                 email=self.ann.email)["orderId"]
+        self.seller.does("POST", f"orders/{order}/void", reason="Lost")
+        self.seller.does("POST", f"shows/{self.show}/cancel")
+        self.assertIn("to the box office", self.only_mail(self.ann, "Cancelled").text)
+        self.seller.does("PUT", f"orders/{order}/contact", email=self.ben.email)
+        self.assertIn("to the box office", self.only_mail(self.ben, "Cancelled").text)
 
     def test_a_ticket_refund_after_a_part_returns_only_the_rest(self):
         [ticket] = self.book(self.ann)

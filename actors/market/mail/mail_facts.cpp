@@ -37,11 +37,25 @@ bool has_lapsed(const Order::State& order) {
          });
 }
 
+std::int64_t claimed_back(const Order::Payment& payment) {
+  std::int64_t sum = 0;
+  for (const Refund& refund : payment.refunds)
+    if (refund.is_accepted()) sum += refund.amount.minor;
+  for (const Dispute& dispute : payment.disputes)
+    if (dispute.status != Dispute::Status::won) sum += dispute.amount.minor;
+  return sum;
+}
+
 OrderNow order_now(const Order::State& order) {
   OrderNow now;
-  if (order.status == Order::Status::complete && order.resold.empty()) {
-    now.places = order.places();
-    now.valid = order.is_called_off ? 0 : now.places - order.returns.size();
+  now.is_called_off = order.is_called_off;
+  if (const Order::Payment* payment = order.captured_payment()) {
+    now.is_returned_twice = claimed_back(*payment) > order.total().minor;
+    for (const LineItem& item : order.items()) {
+      if (order.find_resale(item.ticket)) continue;
+      ++now.places;
+      if (!order.is_called_off && !order.find_return(item.ticket)) ++now.valid;
+    }
   }
   // An adopted payment has no token. Its buyer got the tickets before a restore ended the order.
   const auto is_adopted = [](const Order::Payment& each) { return each.token.empty(); };

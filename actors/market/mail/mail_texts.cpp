@@ -45,14 +45,22 @@ std::string change_lines(const MailDetails& details) {
 }
 
 std::string validity_line(const OrderNow& order) {
+  if (order.is_called_off) return "The show is cancelled, and its tickets are no longer valid.\n";
   if (order.places == 0) return {};
   const bool is_one = order.places == 1;
   if (order.valid == 0)
     return is_one ? "The ticket is no longer valid.\n" : "The tickets are no longer valid.\n";
   if (order.valid == order.places)
     return is_one ? "The ticket stays valid.\n" : "The tickets stay valid.\n";
-  return "You still have " + std::to_string(order.valid) + " of the " +
-         std::to_string(order.places) + " tickets. The order shows which.\n";
+  return std::to_string(order.valid) + " of the " + std::to_string(order.places) +
+         (order.valid == 1 ? " tickets stays" : " tickets stay") +
+         " valid. The order shows which.\n";
+}
+
+std::string double_return_line(const OrderNow& order) {
+  if (!order.is_returned_twice) return {};
+  return "With the earlier refunds, that is more than the buyer paid. Ask the shop to show the "
+         "bank those refunds.\n";
 }
 
 MailText text_when_queued(const MailRequest& request, const MailDetails& details) {
@@ -134,6 +142,12 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   "balance are here:\n" +
                   url("/sales" + seller)};
     case MailKind::show_cancelled:
+      if (request.amount != Money{})  // to a reseller
+        return {"Resale undone: " + title,
+                quoted + " has been cancelled, so the buyer of your ticket gets " + details.amount +
+                    " back, and you do not keep the proceeds.\nThe purchase before that is "
+                    "refunded too, to whoever paid for it.\n" +
+                    link("/sales")};
       return {"Cancelled: " + title,
               quoted + " has been cancelled, and its tickets are no longer valid.\n" +
                   (is_guest ? "Bring paid tickets to the box office to get your money back.\n"
@@ -198,12 +212,12 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   "evidence of the sale" +
                   (request.answer_by ? " well before " + readable_time(*request.answer_by, "UTC")
                                      : "") +
-                  ".\n" + link("/sales" + seller)};
+                  ".\n" + double_return_line(details.order) + link("/sales" + seller)};
     case MailKind::dispute_lost:
       return {"Payment charged back: " + title,
               "The buyer's bank has taken back " + details.amount + " for " + quoted +
                   ".\nIt is deducted from the sale, unless a resale of the ticket covers it.\n" +
-                  link("/sales" + seller)};
+                  double_return_line(details.order) + link("/sales" + seller)};
     case MailKind::payment_returned:
       return {"Payment returned: " + title,
               "The shop had a technical fault and lost your order for " + quoted +

@@ -21,9 +21,11 @@ enum class Overtaken : std::uint8_t { no, by_cancellation, otherwise };
 
 // The order's tickets when the mail is sent.
 struct OrderNow {
-  std::size_t places = 0;  // 0 if it is unpaid, or has resold a ticket
+  std::size_t places = 0;  // without those that it has resold; 0 if it is unpaid
   std::size_t valid = 0;
   std::string void_reason = {};  // the latest
+  bool is_called_off = false;
+  bool is_returned_twice = false;  // its refunds and disputes add up to more than was paid
 };
 
 struct MailDetails {

@@ -112,6 +112,30 @@ std::string guests_address(const Order::State& order) {
   return order.contact ? order.contact->email : std::string{};
 }
 
+bool has_cash_to_collect(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && payment->counter() && unsent_debt(order, *payment) != Money{};
+}
+
+// Whoever has no ticket left and paid by card learns of it from the refund.
+void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Order::State& order) {
+  const std::string show = order.show->id.hex();
+  if (keeps_a_ticket(before) || has_cash_to_collect(order))
+    mail.add({MailKind::show_cancelled, order.buyer, show, order.ticket.title});
+  const bool was_undone = !before.returns.empty() && before.returns.front().to_reseller;
+  if (order.resale && order.resale->by_payout && before.captured_payment() && !was_undone)
+    mail.add({MailKind::show_cancelled, order.resale->reseller, show, order.ticket.title,
+              order.total()});
+}
+
+void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
+  const std::string& title = order.ticket.title;
+  if (order.is_called_off)
+    mail.add({MailKind::show_cancelled, order.buyer, order.show.value().id.hex(), title});
+  else if (keeps_a_ticket(order))
+    mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), order.places()});
+}
+
 void tell_holders(MailBatch& mail, const OrderId& id, const std::string& title,
                   const Order::Event& event) {
   if (const auto* changed = std::get_if<Order::ShowChanged>(&event))
@@ -169,10 +193,10 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
       ++voided;
     if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off && !is_undone)
       mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
-    if (std::holds_alternative<Order::Paid>(event) && order.resale)
+    if (std::holds_alternative<Order::Paid>(event) && order.resale && !order.is_called_off)
       mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});
-    if (std::holds_alternative<Order::CalledOff>(event) && order.show && keeps_a_ticket(*before))
-      mail.add({MailKind::show_cancelled, order.buyer, order.show->id.hex(), title});
+    if (std::holds_alternative<Order::CalledOff>(event) && order.show)
+      tell_of_cancellation(mail, *before, order);
     tell_holders(mail, id, title, event);
     if (const auto* ended = std::get_if<Order::Cancelled>(&event)) {
       MailRequest request{MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity};
@@ -186,9 +210,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const UserId* payee = payee_of(order, paid->id))
       for (const Dispute& dispute : paid->disputes)
         tell_of_dispute(mail, id, *before, *payee, dispute);
-  if (before->captured_payment() && guests_address(*before) != guests_address(order) &&
-      !order.is_called_off && keeps_a_ticket(order))
-    mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
+  if (before->captured_payment() && guests_address(*before) != guests_address(order))
+    tell_new_address(mail, id, order);
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   tell_of_refunds(mail, id, *before, order);
 }

@@ -177,6 +177,15 @@ bool is_wanted(const Order::RequestRefund& request, const TicketId& ticket) {
   return request.tickets.empty() || names_ticket(request.tickets, ticket);
 }
 
+// The refund that leaves nothing of a payment also decides about the tickets that it does not name.
+// A chargeback may still be reversed, so its tickets stay off sale.
+bool relists_the_rest(const Order::Payment& payment) {
+  const auto last = std::find_if(payment.refunds.rbegin(), payment.refunds.rend(),
+                                 [](const Refund& each) { return !each.is_refused(); });
+  return payment.books && last != payment.refunds.rend() && last->relist && !last->attempt &&
+         !payment.has_dispute_in(Dispute::Status::lost);
+}
+
 Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& request) {
   for (const LineItem& item : change.order().items()) {
     const Order::State& order = change.order();
@@ -267,6 +276,7 @@ bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) 
 void take_back_tickets(OrderChange& change, bool relists) {
   const Order::Payment payment = change.payment();
   const bool all_returned = ends_all_tickets(change.order(), payment);
+  relists = relists || relists_the_rest(payment);
   const auto& resale = change.order().resale;
   const bool to_reseller =
       payment.books && resale && resale->by_payout && !change.order().is_called_off;

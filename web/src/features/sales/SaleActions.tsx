@@ -130,11 +130,12 @@ function AmountRefund(props: Props): ReactNode {
   const currency = useCurrency();
   const refund = useRefund(props);
   const most = props.sale.refundable ?? 0;
+  const isForShow = props.sale.showId !== undefined;
   const amountOf = (text = ''): number => Number(readPrice(text, currency));
   const check = (text: string): string | undefined => (amountOf(text) > 0 && amountOf(text) <= most ? undefined : t`Enter an amount above zero and up to ${{ most: money(most, currency) }}.`);
   const ask = (amount: string, isAll: boolean): Question => ({
     question: t`Refund ${amount}?`,
-    consequence: isAll ? t`Nothing of the payment is left then, so its tickets stop being valid. A refund cannot be undone.` : t`The tickets stay valid. A refund cannot be undone.`,
+    consequence: isAll && isForShow ? t`Nothing of the payment is left then, so its tickets stop being valid and go back on sale. A refund cannot be undone.` : isAll ? t`Nothing of the payment is left then, so its tickets stop being valid. A refund cannot be undone.` : t`The tickets stay valid. A refund cannot be undone.`,
     yes: t`Yes, refund ${amount}`,
     no: t`Do not refund`,
   });
@@ -145,7 +146,7 @@ function AmountRefund(props: Props): ReactNode {
         look="danger"
         fields={[{ name: 'amount', label: t`Amount`, hint: t`At most ${{ most: money(most, currency) }}. The tickets stay valid unless nothing of the payment is left.`, affix: signOf(currency), inputMode: 'decimal', autoComplete: 'off', check }]}
         confirm={({ amount }) => ask(money(amountOf(amount), currency), amountOf(amount) === most)}
-        run={({ amount }) => refund({ amount: amountOf(amount) })}
+        run={({ amount }) => refund({ amount: amountOf(amount), ...(isForShow && amountOf(amount) === most ? { relist: true } : {}) })}
       />
     </div>
   );
