@@ -1429,7 +1429,7 @@ paths:
                   items: {$ref: '#/components/schemas/Id'}
                   description: By default every ticket that is not refunded yet.
                 relist: {type: boolean, description: Put the tickets back on sale instead of voiding them. The default is true only for a show.}
-                amount: {type: number, exclusiveMinimum: 0, description: "Refunds this amount instead of tickets. It cannot be combined with `ticketIds` or `relist: true`."}
+                amount: {type: number, exclusiveMinimum: 0, description: "Refunds this amount instead of tickets. It cannot be combined with `ticketIds`. With `relist: true`, the tickets go back on sale if nothing of the payment is left."}
       responses:
         '201':
           description: The refund is recorded. Its `status` says how far it is.
@@ -6679,6 +6679,7 @@ components:
         title: {type: string}
         description: {type: string}
         descriptionHtml: {type: string, description: 'The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description.'}
+        productionTitle: {type: string, description: Only if this date has another title than its production.}
         picture: {$ref: '#/components/schemas/Picture'}
         venue: {type: string}
         organizer: {type: string}

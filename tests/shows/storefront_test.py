@@ -40,6 +40,9 @@ class Storefront(SharedShop):
                 "[![Photo](https://example.com/b)](https://example.com/a)":
                     f"<p>{LINK}Photo</a></p>",
                 "[a](JavaScript:x) [b](data:text/html,x) [c](/auth/signout)": "<p>a b c</p>",
+                "15. Mai\n\n22. Mai": "<p>15. Mai</p><p>22. Mai</p>",
+                "Leser*innen, *alle* Hörer*innen": "<p>Leser*innen, <em>alle</em> Hörer*innen</p>",
+                "See https://example.com/a.": f"<p>See {LINK}https://example.com/a</a>.</p>",
                 "<script>x</script>": "<p>&lt;script&gt;x&lt;/script&gt;</p>",
                 "Rock <live> & loud": "<p>Rock &lt;live&gt; &amp; loud</p>"}.items():
             self.assertEqual(self.html_of(text), html)

@@ -16,6 +16,35 @@ namespace {
 
 using Tree = std::unique_ptr<cmark_node, decltype(&cmark_node_free)>;
 
+// The length of the web address that the text begins with, without the sentence's punctuation.
+std::size_t address_length(std::string_view text) {
+  if (!text.starts_with("https://") && !text.starts_with("http://")) return 0;
+  const std::string_view word = text.substr(0, text.find_first_of(" \t\r\n<>[]"));
+  const bool has_brackets = word.find('(') != std::string_view::npos;
+  return word.find_last_not_of(has_brackets ? ".,;:!?*" : ".,;:!?*)") + 1;
+}
+
+// Most sellers do not know Markdown. It would renumber lines such as "22. Januar", take the star of
+// "Musiker*innen" for emphasis, and leave a pasted address without its link.
+std::string as_meant(std::string_view text) {
+  std::string source;
+  bool is_line_start = true;  // only blanks, quotation signs and digits so far
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i], last = i > 0 ? text[i - 1] : '\n',
+               next = i + 1 < text.size() ? text[i + 1] : '\n';
+    const bool ends_number = is_line_start && is_digit(last) && (c == '.' || c == ')');
+    is_line_start = c == '\n' || (is_line_start && (c == ' ' || c == '>' || is_digit(c)));
+    if (const auto length = last == ' ' || last == '\n' ? address_length(text.substr(i)) : 0) {
+      source.append("<").append(text.substr(i, length)).append(">");
+      i += length - 1;
+      continue;
+    }
+    if (ends_number || (c == '*' && is_alpha(last) && is_alpha(next))) source += '\\';
+    source += c;
+  }
+  return source;
+}
+
 std::vector<cmark_node*> nodes_of(const Tree& tree) {
   const std::unique_ptr<cmark_iter, decltype(&cmark_iter_free)> walk{cmark_iter_new(tree.get()),
                                                                      cmark_iter_free};
@@ -103,7 +132,8 @@ std::string html_of(const Tree& tree) {
 std::string description_html(std::string_view markdown) {
   using namespace markdown_tree;
   if (markdown.empty()) return {};
-  const Tree tree{cmark_parse_document(markdown.data(), markdown.size(), CMARK_OPT_VALIDATE_UTF8),
+  const std::string source = as_meant(markdown);
+  const Tree tree{cmark_parse_document(source.data(), source.size(), CMARK_OPT_VALIDATE_UTF8),
                   cmark_node_free};
   if (make_safe(tree))
     if (std::string html = html_of(tree); html.size() <= description_html_bytes_max) return html;

@@ -202,6 +202,8 @@ void write_show(JsonWriter& json, const ShowView& view) {
   if (show.stage == Show::Stage::cancelled)
     json.field("cancellationFinished", show.cancellation_finished);
   if (show.origin) json.field("productionId", show.origin->production.hex());
+  if (show.origin && !show.is_taken_down && show.origin->model.details.title != details.title)
+    json.field("productionTitle", show.origin->model.details.title);
   if (view.availability && show.marks) write_seat_kinds(json.key("seatKinds"), *show.marks);
   write_categories(json, view);
   json.end_object();

@@ -4477,6 +4477,8 @@ export interface components {
             description: string;
             /** @description The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description. */
             descriptionHtml?: string;
+            /** @description Only if this date has another title than its production. */
+            productionTitle?: string;
             picture?: components["schemas"]["Picture"];
             venue: string;
             organizer: string;
@@ -7989,7 +7991,7 @@ export interface operations {
                     ticketIds?: components["schemas"]["Id"][];
                     /** @description Put the tickets back on sale instead of voiding them. The default is true only for a show. */
                     relist?: boolean;
-                    /** @description Refunds this amount instead of tickets. It cannot be combined with `ticketIds` or `relist: true`. */
+                    /** @description Refunds this amount instead of tickets. It cannot be combined with `ticketIds`. With `relist: true`, the tickets go back on sale if nothing of the payment is left. */
                     amount?: number;
                 };
             };

@@ -11,11 +11,13 @@ import { isEmpty, Posters } from '@/features/shows/ShowList';
 import { ticketListQuery } from '@/features/tickets/api';
 import { ListToolbar, SortChoice, sortNames } from '@/features/tickets/ListToolbar';
 import { TicketGrid } from '@/features/tickets/TicketGrid';
+import css from '@/features/tickets/TicketGrid.module.css';
 import { default_search, programme_path, type TicketSearch, type TicketSort } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
 import { earlyPages } from '../later';
 
 const programme_fresh_ms = 2_000;
+const programme_poll_ms = 60_000; // the feed has no events of shows
 
 const queryOf = (values: Record<string, string>): string => new URLSearchParams(Object.entries(values).filter(([, value]) => value)).toString();
 
@@ -38,7 +40,7 @@ export function ListPage() {
   const programme = useInfiniteQuery({ ...showListQuery(programme_path), staleTime: programme_fresh_ms });
   const hasShows = hasPeriod || (programme.data !== undefined && !isEmpty(programme));
   const filter = queryOf({ q, from, to });
-  const shows = useInfiniteQuery({ ...showListQuery(filter ? `${programme_path}&${filter}` : programme_path), staleTime: programme_fresh_ms, placeholderData: keepPreviousData, enabled: hasShows });
+  const shows = useInfiniteQuery({ ...showListQuery(filter ? `${programme_path}&${filter}` : programme_path), staleTime: programme_fresh_ms, refetchInterval: programme_poll_ms, placeholderData: keepPreviousData, enabled: hasShows });
   const listed = useInfiniteQuery({ ...ticketListQuery(search), placeholderData: keepPreviousData, enabled: hasShows });
   const hasTickets = !hasPeriod && (listed.hasNextPage || listed.failureReason !== null || listed.data?.pages.some(({ rows }) => rows.length > 0));
 
@@ -48,7 +50,7 @@ export function ListPage() {
   return (
     <Page title={q ? t`“${q}”: tickets for sale` : title}>
       <PageHead title={title} lead={hasShows ? t`Pick a date, choose your seats, and pay once.` : t`Straight from the people who have them.`}>
-        <LiveDot />
+        {!hasShows && <LiveDot />}
       </PageHead>
       <ListToolbar search={search} onChange={change}>
         {hasShows ? <Period from={from} to={to} onChange={change} /> : sorts}
@@ -56,7 +58,8 @@ export function ListPage() {
       {hasShows && (isEmpty(shows) ? !hasTickets && <Empty title={t`No shows found`} action={<Button onClick={clear}>{t`Show all tickets`}</Button>} /> : <Posters list={shows} />)}
       {!hasShows && tickets}
       {hasShows && hasTickets && (
-        <Section title={t`Single tickets and resales`} beside={sorts}>
+        <Section title={t`Single tickets and resales`} beside={<LiveDot />}>
+          <div className={css.bar}>{sorts}</div>
           {tickets}
         </Section>
       )}

@@ -63,9 +63,10 @@ function Sale({ show: withoutCode }: { show: Show }) {
         </Notice>
       )}
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
+      {show.soldOut && <Resales offers={resales} />}
       {isSelling && <CodeEntry code={code} />}
       {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
-      <Resales offers={resales} />
+      {!show.soldOut && <Resales offers={resales} />}
     </>
   );
 }

@@ -99,7 +99,7 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
   }
   if (state.is === 'held') return <HeldNotice since={state.since} isResale={ticket.status === 'on_resale'} />;
   if (state.is === 'sold') return isOurs ? <Notice tone="good" title={t`You sold this ticket`} /> : <SoldNotice wasKept={state.wasKept} />;
-  if (ticket.status === 'on_resale') return <Notice>{t`Resale: the buyer gets a new code, and the old one stops working.`}</Notice>;
+  if (ticket.status === 'on_resale') return <Notice actions={ticket.showId && <ButtonLink to={`/shows/${ticket.showId}`}>{t`Go to the show`}</ButtonLink>}>{t`Resale: the buyer gets a new code, and the old one stops working.`}</Notice>;
   if (state.is === 'open' && isOurs && (!organisation || may('edit'))) {
     const like = new URLSearchParams({ title: ticket.title, price: `${ticket.price}`, ...(ticket.userId === sellerId ? {} : { organisation: ticket.userId }) });
     return (

@@ -57,6 +57,21 @@ test('a sold-out show is listed as sold out while its sale is open', async () =>
   expect(states.map((state) => state.className)).toEqual(['closed', '', 'closed']);
 });
 
+test('a production’s poster has its own title, even if its first date has another', async () => {
+  answer(server, 'GET /api/shows', [addShow(server, { productionId: 'a'.repeat(24), productionTitle: 'Hamlet' })]);
+  openPage('/shows', server);
+  expect(await screen.findByRole('link', { name: 'Hamlet' })).toHaveAttribute('href', `/productions/${'a'.repeat(24)}`);
+});
+
+test('an open page stops offering a show that was taken down', async () => {
+  const show = addShow(server);
+  answer(server, `GET /api/shows/${show.id}/availability`, { cursor: 'c', version: 1, status: 'on_sale', available: 9, categories: [9], free: '' });
+  openPage(`/shows/${show.id}`, server);
+  const heading = await screen.findByRole('heading', { name: 'Gala' });
+  server.routes.clear();
+  await expect.poll(() => heading.isConnected, { timeout: 20_000 }).toBe(false);
+});
+
 test('the seller is told that the show was taken down', async () => {
   openPage(`/shows/${addShow(server, { status: 'cancelled', takenDown: true }).id}`, server);
   await screen.findByText(/The operator has taken this show down/);

@@ -51,6 +51,12 @@ export function ShowChoice({ token, organisation, skipsIfEmpty, onChoose }: Prop
     placeholderData: keepPreviousData,
     gcTime: 0,
   });
+  // A seller's list is in the order of creation, so tonight's show may be on any page.
+  const { fetchNextPage } = list;
+  const readsOn = !token && list.hasNextPage && !list.isFetching && !list.isError;
+  useEffect(() => {
+    if (readsOn) void fetchNextPage();
+  }, [readsOn, fetchNextPage, list.data]);
   const shows = list.data?.pages.flatMap((page) => page.data).filter(({ status }) => status !== 'draft' && status !== 'cancelled').sort(byRelevance);
   const isEmpty = shows?.length === 0 && !list.hasNextPage;
   const skips = skipsIfEmpty && isEmpty && !search && !list.isPlaceholderData;

@@ -158,6 +158,8 @@ function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop &
   );
 }
 
+const bringIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
 function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, priced, resales }: Shop & { hall: Hall; resales: Resale[]; fullText: string | null }) {
   const currency = useCurrency();
   const resold = useMemo(() => new Map(resales.map((offer) => [offer.index, offer])), [resales]);
@@ -185,9 +187,11 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
       <SeatList {...choice} />
       <SeatMap {...choice} hasResales={resales.some(({ seat }) => seat)} />
       {resale && (
-        <Notice title={`${seatText(resale)} · ${money(resale.price, currency)}`} actions={<ButtonLink to={`/tickets/${resale.id}`}>{t`Go to this resale`}</ButtonLink>}>
-          {t`Another buyer is reselling this seat. You pay for it in a separate order.`}
-        </Notice>
+        <div key={resale.id} ref={bringIntoView} className={css.resale}>
+          <Notice title={`${seatText(resale)} · ${money(resale.price, currency)}`} actions={<ButtonLink to={`/tickets/${resale.id}`}>{t`Go to this resale`}</ButtonLink>}>
+            {t`Another buyer is reselling this seat. You pay for it in a separate order.`}
+          </Notice>
+        </div>
       )}
       {fullText && <p>{fullText}</p>}
     </section>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
+import { hasStatus } from '@/lib/api';
 import { timeBeside, venueTime } from '@/lib/venueTime';
 import { type Show, showQuery } from './api';
 import { Presentation } from './Presentation';
@@ -19,7 +20,7 @@ const cancelling_poll_ms = 3_000;
 
 export function ShowFrame({ id, isForBuyer = false, links, children }: Props) {
   const query = useQuery({ ...showQuery(id), refetchInterval: ({ state }) => state.data?.cancellationFinished === false && cancelling_poll_ms });
-  const show = query.data;
+  const show = hasStatus(query.error, 404) ? undefined : query.data; // it may have been taken down
   if (!show) return query.failureReason ? <LoadFailure error={query.failureReason} retry={() => void query.refetch()} /> : <TicketSkeletons count={1} />;
   // A default end is an assumption, so buyers are not told it.
   const times = [show.doorsAt && t`Doors: ${{ time: timeBeside(show.doorsAt, show.startsAt) }}`, !show.hasDefaultEnd && show.endsAt && t`End: ${{ time: timeBeside(show.endsAt, show.startsAt) }}`].filter(Boolean).join(' · ');

@@ -34,7 +34,7 @@ export function Posters({ list, manage = false }: { list: List; manage?: boolean
     <>
       <ul className={css.cards}>
         {cardsOf(list.data.pages.flatMap((page) => page.data)).map((card, i) => (
-          <ShowCard key={card.id} card={card} isEager={i < eager_posters} to={`/${card.lead.productionId ? 'productions' : 'shows'}/${card.id}${manage ? '/manage' : ''}`} />
+          <ShowCard key={card.id} card={card} isPartial={list.hasNextPage} isEager={i < eager_posters} to={`/${card.lead.productionId ? 'productions' : 'shows'}/${card.id}${manage ? '/manage' : ''}`} />
         ))}
       </ul>
       {list.hasNextPage && (
@@ -46,22 +46,24 @@ export function Posters({ list, manage = false }: { list: List; manage?: boolean
   );
 }
 
-function ShowCard({ card: { id, dates, lead: show }, to, isEager }: { card: Card; to: string; isEager: boolean }) {
+/** `isPartial`: a production may have dates that the list has not reached. */
+function ShowCard({ card: { id, dates, lead: show }, to, isPartial, isEager }: { card: Card; to: string; isPartial: boolean; isEager: boolean }) {
   const currency = useCurrency();
   const prices = dates.filter(({ status }) => status === show.status).flatMap(({ categories }) => categories.filter((each) => hasPlaces(each) && !each.hidden)).map(fullPriceOf);
   const included = Math.max(0, ...prices) > 0 && includedText(show, currency);
   const isSoldOut = show.status === 'on_sale' && show.soldOut;
+  const isClosed = isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status);
   return (
     <li className={css.card} data-stock={parseInt(id.slice(8, 16), 16) % paper_stocks}>
       <div className={css.poster}>{show.picture ? <img src={show.picture.small} alt="" loading={isEager ? 'eager' : 'lazy'} /> : <Artwork id={id} />}</div>
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
       {dates.length > 1 && <p className={css.moreDates}>{t`and other dates`}</p>}
       <h2 dir="auto">
-        <Link to={to}>{show.title}</Link>
+        <Link to={to}>{show.productionTitle ?? show.title}</Link>
       </h2>
       <p dir="auto">{show.venue}</p>
       <p className={css.stub}>
-        <span className={isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status) ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>
+        {isClosed && isPartial && show.productionId ? <span>{t`See all dates`}</span> : <span className={isClosed ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>}
         {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? t`Free` : t`from ${{ price: money(Math.min(...prices), currency) }}`}</strong>}
       </p>
       {included && <p className={css.included}>{included}</p>}

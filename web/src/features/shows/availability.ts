@@ -1,7 +1,7 @@
 // Polls what is free. After the first response the server sends only the changes.
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { send } from '@/lib/api';
+import { hasStatus, send } from '@/lib/api';
 import { type AvailabilityUpdate, type Show, showKey } from './api';
 
 export interface Availability extends AvailabilityUpdate {
@@ -29,7 +29,7 @@ export function applyUpdate(before: Uint8Array, { free, changes = [] }: Pick<Ava
 export function useAvailability(show: Show, pace: 'live' | 'idle'): Availability | undefined {
   const client = useQueryClient();
   const queryKey = ['availability', show.id];
-  const { data } = useQuery({
+  const { data, error } = useQuery({
     queryKey,
     queryFn: async ({ signal }): Promise<Availability> => {
       const known = client.getQueryData<Availability>(queryKey);
@@ -41,7 +41,7 @@ export function useAvailability(show: Show, pace: 'live' | 'idle'): Availability
     refetchInterval: pace === 'live' ? poll_ms : idle_poll_ms,
     staleTime: 0,
   });
-  const news = data && (data.version > show.version || data.status !== show.status) && `${data.version} ${data.status}`;
+  const news = hasStatus(error, 404) ? 'gone' : data && (data.version > show.version || data.status !== show.status) && `${data.version} ${data.status}`;
   useEffect(() => {
     if (news) void client.invalidateQueries({ queryKey: showKey(show.id), exact: true }, { cancelRefetch: false });
   }, [client, show.id, news]);
