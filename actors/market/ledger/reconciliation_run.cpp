@@ -262,7 +262,8 @@ class Run {
     std::set<PaymentId> payments;
     for (const auto& difference : confirmed) payments.insert(difference.payment);
     bool is_read = true;
-    for (const PaymentId& payment : payments) is_read = repair(ledger, {id, payment}) && is_read;
+    for (const PaymentId& payment : payments)
+      is_read = repair(ledger, {id, payment}, order->state->find_payment(payment)) && is_read;
     order = read_order(id);
     if (!order) return tl::unexpected{order.error()};
     const PaymentDifferences left = ledger.compare(id, *order->state);
@@ -273,14 +274,22 @@ class Run {
   }
 
   // False if a step failed. The difference is then reported as not repaired.
-  bool repair(const GatewayLedger& ledger, const PaymentLocation& where) const {
-    Step<Seen<Order>> order;
-    bool is_read = true;
-    for (const auto topic : {SyncTopic::payment, SyncTopic::refunds, SyncTopic::disputes}) {
+  bool repair(const GatewayLedger& ledger, const PaymentLocation& where,
+              const Order::Payment* known) const {
+    const auto read = [&](SyncTopic topic) {
       const auto sync = [&](auto done) {
         market_.payments.sync(where, topic, call().deadline(), done);
       };
-      order = await<Answered<Seen<Order>>>("read a payment", sync, /*attempts=*/1);
+      return await<Answered<Seen<Order>>>("read a payment", sync, /*attempts=*/1);
+    };
+    // A chargeback may have been won on appeal. Otherwise it would seem to return the whole payment
+    // together with a later refund, and the tickets would be taken back.
+    if (known && known->has_dispute_in(Dispute::Status::lost) && !read(SyncTopic::disputes))
+      return false;
+    Step<Seen<Order>> order;
+    bool is_read = true;
+    for (const auto topic : {SyncTopic::payment, SyncTopic::refunds, SyncTopic::disputes}) {
+      order = read(topic);
       is_read = is_read && order;
     }
     if (!is_read) return false;

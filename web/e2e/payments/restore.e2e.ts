@@ -88,6 +88,29 @@ test('a restore does not end while a reversed transfer could not be recorded', a
   await expectBooksAgree(shop);
 });
 
+test('a chargeback that was won after the backup does not add up with a later refund', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { ledger, webhooks } = shop.stripe;
+  const { first, seller, buy } = await Parties.gather(shop);
+  const sale = await buy(first);
+  const disputeIs = (status: string) => expect.poll(() => sale.sale()).toMatchObject({ disputes: [{ status }] });
+  const dispute = ledger.openDispute(sale.intent, 6000);
+  ledger.closeDispute(dispute, 'lost');
+  await disputeIs('lost');
+  const restore = await shop.backUp();
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  await disputeIs('won');
+  await sale.refund(seller.caller, { amount: 50 });
+  await expect.poll(() => webhooks.pending).toBe(0);
+
+  await restore();
+  await recover(shop);
+  expect(await sale.sale()).toMatchObject({ refunded: 50, items: [{ status: 'valid' }] });
+  expect(await first.caller.ok('GET', `/api/orders/${sale.id}/history`)).not.toContainEqual(expect.objectContaining({ event: 'ticket_returned' }));
+  await expectBooksAgree(shop);
+});
+
 test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
   const shop = await openShop({ settings: { 'payments.reconcile_every': '1s' } });
   const { seller, buyer } = await Purchase.paid(shop);
