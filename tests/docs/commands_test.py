@@ -68,13 +68,13 @@ def examples(page):
 
 def scenarios():
     launch, purchase, failover = blocks((ROOT / "README.md").read_text(encoding="utf-8"))
-    run, cluster, test = [line.split("#")[0].strip() for line in launch.splitlines()]
-    assert test == "./dev test"
+    demo, run, cluster, test = [line.split("#")[0].strip() for line in launch.splitlines()]
+    assert (demo, test) == (f"{run} --demo", "./dev test")  # tests/tooling runs the demo
     node = f"{run} --listen 127.0.0.1:3000 &\nready http://127.0.0.1:3000\n"
     yield "README, one node", node + purchase
     for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
                  "codes.md", "box-office.md", "invoices.md", "audience.md",
-                 "productions.md"]:
+                 "productions.md", "pictures.md"]:
         yield page, node + examples("shows.md") + examples(page)
     yield "archive.md", examples("archive.md")
     start, *steps = blocks((ROOT / "docs/ledger.md").read_text(encoding="utf-8"))
@@ -118,6 +118,7 @@ def make_checkout(folder, usher):
     (folder / "dev").write_text(definitions + stubs + dispatch + rest)
     (folder / "dev").chmod(0o755)
     (folder / "scripts").symlink_to(ROOT / "scripts")
+    (folder / "docs").symlink_to(ROOT / "docs")
     (folder / "config").mkdir()
     (folder / "config/usher.toml").write_text("[journal]\nshard_count = 4\n")
     (folder / "build/release").mkdir(parents=True)
