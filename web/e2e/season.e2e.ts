@@ -230,7 +230,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await press(ann.page, 'Offer for resale');
   await sees(ann.page, 'Offered for resale');
   await ben.goto('/');
-  await ben.page.getByRole('link', { name: /Hamlet/ }).click();
+  await ben.page.getByRole('article').getByRole('link', { name: /Hamlet/ }).click();
   await press(ben.page, `Buy for ${euros(resale_price)}`);
   await pay(ben, resale_price);
 

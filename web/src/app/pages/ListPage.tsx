@@ -47,6 +47,7 @@ export function ListPage() {
   const title = hasShows ? t`What’s on` : t`Tickets for sale`;
   const sorts = <SortChoice search={search} onChange={change} />;
   const tickets = <TicketGrid search={search} onClear={clear} />;
+  const nothing = hasPeriod ? <Empty title={t`No shows found`} action={<Button onClick={clear}>{t`Show all tickets`}</Button>} /> : tickets;
   return (
     <Page title={q ? t`“${q}”: tickets for sale` : title}>
       <PageHead title={title} lead={hasShows ? t`Pick a date, choose your seats, and pay once.` : t`Straight from the people who have them.`}>
@@ -55,7 +56,7 @@ export function ListPage() {
       <ListToolbar search={search} onChange={change}>
         {hasShows ? <Period from={from} to={to} onChange={change} /> : sorts}
       </ListToolbar>
-      {hasShows && (isEmpty(shows) ? !hasTickets && <Empty title={t`No shows found`} action={<Button onClick={clear}>{t`Show all tickets`}</Button>} /> : <Posters list={shows} />)}
+      {hasShows && (isEmpty(shows) ? !hasTickets && nothing : <Posters list={shows} />)}
       {!hasShows && tickets}
       {hasShows && hasTickets && (
         <Section title={t`Single tickets and resales`} beside={<LiveDot />}>
