@@ -37,8 +37,7 @@ class Storefront(SharedShop):
                 "### Cast\n##### Band\n- A": "<h2>Cast</h2><h3>Band</h3><ul><li>A</li></ul>",
                 "[More](https://example.com/a)": f"<p>{LINK}More</a></p>",
                 "![Photo](https://example.com/a)": f"<p>{LINK}Photo</a></p>",
-                "[![Photo](https://example.com/b)](https://example.com/a)":
-                    f"<p>{LINK}Photo</a></p>",
+                "[![A](https://example.com/b)](https://example.com/a)": f"<p>{LINK}A</a></p>",
                 "[a](JavaScript:x) [b](data:text/html,x) [c](/auth/signout)": "<p>a b c</p>",
                 "15. Mai\n\n22. Mai": "<p>15. Mai</p><p>22. Mai</p>",
                 "Leser*innen, *alle* Hörer*innen": "<p>Leser*innen, <em>alle</em> Hörer*innen</p>",

@@ -4,10 +4,8 @@
 #include <utility>
 
 #include "actors/market/core/list_query.hpp"
-#include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
-#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
 #include "actors/market/search/show_entry.hpp"
@@ -176,24 +174,6 @@ struct PlanPiece {
   }
 };
 
-struct Resales {
-  static constexpr QueryId id = QueryNumber::show_resales;
-  using Item = TicketRow;
-  ShowId show;
-
-  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
-    return {node.runtime().lists, "resales", ShowService::resales_max, keys_ascending,
-            node.runtime().shards.shard_of(show.slot())};
-  }
-  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
-    RunningTotals* totals = static_cast<const MarketGauges&>(node.runtime().gauges).totals;
-    auto rows = totals->resales_of(show, ShowService::resales_max);
-    if (!rows) return tl::unexpected{rows.error()};
-    for (const Item& row : *rows) scan.add_entry(raw_key(row.id));
-    return Page<Item>{*std::move(rows), {}};
-  }
-};
-
 struct Picture {
   static constexpr QueryId id = QueryNumber::picture;
   using Item = PictureFiles;
@@ -240,7 +220,7 @@ void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers) {
   using namespace show_query;
-  define_lists<Search, OfSeller, Tickets, PlanPiece, Resales, Picture>(queries, readers);
+  define_lists<Search, OfSeller, Tickets, PlanPiece, Picture>(queries, readers);
 }
 
 void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
@@ -280,11 +260,6 @@ void ShowService::shows_of(UserId seller, PageRequest page, Callback<Page<ShowRo
 
 void ShowService::tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const {
   run_list(queries_, readers_, show_query::Tickets{id, std::move(page)}, std::move(done));
-}
-
-void ShowService::resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(std::vector<TicketRow>{});
-  run_list(queries_, readers_, show_query::Resales{id}, rows_only<TicketRow>(std::move(done)));
 }
 
 void ShowService::picture_files(StoredPicture picture, Callback<PictureFiles> done) const {

@@ -48,9 +48,6 @@ class ShowService {
   void shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const;
   // The tickets that were ever held, by place.
   void tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const;
-  // The tickets that their holders offer, by place. None below cluster version 13.
-  static constexpr std::size_t resales_max = 1'000;
-  void resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const;
   void picture_files(StoredPicture picture, Callback<PictureFiles> done) const;
   // For decode_plan(). Empty for a show without seats.
   void plan_bytes(ShowId id, const Show::StoredPlan& plan, Callback<std::string> done) const;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
@@ -58,7 +59,7 @@ Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
   if (!state.was_published || state.is_taken_down) co_return rejected_as(Rejection::not_found);
   Answered<std::vector<TicketRow>> rows;
   if (state.stage == Show::Stage::published && call.market.now() < state.trade_ends_at())
-    rows = co_await task_of(call.market.shows, &ShowService::resales_of, id);
+    rows = co_await task_of(call.market.allocation, &AllocationService::resales_of, id);
   if (!rows) co_return tl::unexpected{rows.error()};
   co_return render(state, *std::move(rows), currency);
 }

@@ -1,7 +1,7 @@
 // A resale, and what may race its reservation or come between that and the payment.
 #include <algorithm>
 
-#include "actors/market/shows/show_service.hpp"
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -10,7 +10,7 @@ namespace {
 constexpr DurationMs resale_hold_ms = 20'000;
 
 Task<std::vector<TicketRow>> read_resales(Invocation call, ShowId show) {
-  return task_of(call.market.shows, &ShowService::resales_of, show);
+  return task_of(call.market.allocation, &AllocationService::resales_of, show);
 }
 
 // The list is judged only if the ticket has not changed while it was read.

@@ -4,7 +4,10 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/options.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/door.hpp"
 
@@ -62,14 +65,32 @@ struct AwaitedShows {
   }
 };
 
+struct Resales {
+  static constexpr QueryId id = QueryNumber::show_resales;
+  using Item = TicketRow;
+  ShowId show;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return {runtime.lists, "resales", AllocationService::resales_max, keys_ascending,
+            runtime.shards.shard_of(show.slot())};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    RunningTotals* totals = static_cast<const MarketGauges&>(runtime.gauges).totals;
+    auto rows = totals->resales_of(show, AllocationService::resales_max);
+    if (!rows) return tl::unexpected{rows.error()};
+    for (const Item& row : *rows) scan.add_entry(raw_key(row.id));
+    return Page<Item>{*std::move(rows), {}};
+  }
+};
+
 }  // namespace
 }  // namespace allocation_query
 
 AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_orders_max,
                                      std::size_t unpaid_places_max)
     : queries_(queries), live_orders_max_(live_orders_max), unpaid_places_max_(unpaid_places_max) {
-  define_lists<allocation_query::SoldOutShows, allocation_query::AwaitedShows>(queries,
-                                                                               queries.runtime());
+  define_lists<allocation_query::SoldOutShows, allocation_query::AwaitedShows,
+               allocation_query::Resales>(queries, queries.runtime());
 }
 
 void AllocationService::allocate(ShowId show, Allocator::Command command, TimeMs deadline,
@@ -90,6 +111,12 @@ void AllocationService::sold_out_among(std::vector<ShowId> shows,
   std::sort(shows.begin(), shows.end());
   run_list(queries_, queries_.runtime(), allocation_query::SoldOutShows{std::move(shows)},
            rows_only(std::move(done)));
+}
+
+void AllocationService::resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(std::vector<TicketRow>{});
+  run_list(queries_, queries_.runtime(), allocation_query::Resales{id},
+           rows_only<TicketRow>(std::move(done)));
 }
 
 void AllocationService::shows_awaited_by(UserId buyer, PageRequest page,

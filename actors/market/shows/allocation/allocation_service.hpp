@@ -20,8 +20,11 @@ class AllocationService {
   void allocate(ShowId show, Allocator::Command command, TimeMs deadline,
                 Callback<Seen<Allocator>> done) const;
 
-  // These two start no allocator, and find nothing below cluster version 13.
+  // These start no allocator, and find nothing below cluster version 13.
   void sold_out_among(std::vector<ShowId> shows, Callback<std::vector<ShowId>> done) const;
+  // The tickets that their holders offer, by place.
+  static constexpr std::size_t resales_max = 1'000;
+  void resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const;
   // The shows on whose waiting lists the buyer is. It scans all waiting lists, a part for each
   // page.
   void shows_awaited_by(UserId buyer, PageRequest page, Callback<Page<ShowId>> done) const;
