@@ -116,7 +116,8 @@ class Replaying(unittest.TestCase):
             return old | {"response": response | {"body": body}}
         if request[1].endswith("/sales.csv") and response["status"] == 200:
             body = with_resale_and_test(response["body"], self.has_former_nodes)
-            body = with_refunded_sale(request[1], body)
+            if not self.has_former_nodes:  # which cannot list a show's paid orders
+                body = with_refunded_sale(request[1], body)
             return old | {"response": response | {"body": body}}
         if response["status"] < 300 and not self.has_former_nodes:
             body = self.opening.applied_to(request[1].split()[1], response["body"])
