@@ -171,7 +171,8 @@ class Replaying(unittest.TestCase):
         with serve_fixture(self.program, name, members=members) as nodes:
             self.replay_mail_and_reads(nodes)
             for old in self.recorded["changes"]:
-                if old["request"][:2] == USED_RESALE and old["response"]["status"] == 201:
+                if (old["request"][:2] == USED_RESALE and old["response"]["status"] == 201
+                        and not self.has_former_nodes):
                     self.undo_check_in_before_refund(nodes[0], old)
                 is_read = old["request"][1].startswith("GET")
                 deadline = time.monotonic() + (TIMEOUT_S if is_read else 0)
