@@ -46,8 +46,10 @@ def judge(samples, settled, market, results, seconds: float, is_asan: bool) -> C
                  f"{settled['usher_connections']:.0f} connections are left")
     wrong.expect(settled["sockets"] <= samples[0]["sockets"] + SOCKETS_LEFT_MAX,
                  f"{settled['sockets']:.0f} sockets are left")
-    wrong.expect(settled["threads"] <= samples[-1]["threads"] + THREADS_GROWTH_MAX,
+    wrong.expect(settled["other_threads"] <= samples[-1]["other_threads"] + THREADS_GROWTH_MAX,
                  "threads were left behind")
+    workers = max(sample["largest_pool"] for sample in [*samples, settled])
+    wrong.expect(workers <= node_of.POOL_WORKERS, f"a pool grew to {workers:.0f} workers")
     wrong.expect(not market.unanswered, f"{len(market.unanswered)} requests were not answered: "
                  f"{market.unanswered[:3]}")
     wrong.expect(not market.surprises, f"{len(market.surprises)} answers against the contract: "
@@ -66,6 +68,6 @@ def judge(samples, settled, market, results, seconds: float, is_asan: bool) -> C
     if not is_asan:
         wrong.expect(last - first <= RSS_GROWTH_BYTES_MAX,
                      f"resident memory grew from {mib(first)} to {mib(last)}")
-    first, last = thirds(samples, "threads")
+    first, last = thirds(samples, "other_threads")
     wrong.expect(last - first <= THREADS_GROWTH_MAX, f"threads grew from {first} to {last}")
     return wrong

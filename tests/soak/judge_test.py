@@ -19,8 +19,9 @@ MIB = 1 << 20
 class Judge(unittest.TestCase):
     def setUp(self):
         quiet = {name: 0.0 for name in node_of.GAUGES}
-        self.samples = [{**quiet, "seconds": float(i), "rss_bytes": 50.0 * MIB, "threads": 24.0,
-                         "fds": 40.0, "sockets": 5.0} for i in range(SECONDS)]
+        self.samples = [{**quiet, "seconds": float(i), "rss_bytes": 50.0 * MIB,
+                         "other_threads": 24.0, "largest_pool": 3.0, "fds": 40.0, "sockets": 5.0}
+                        for i in range(SECONDS)]
         self.settled = dict(self.samples[-1])
         self.market, self.results = Market(), hostile.Results()
         for deed in ("sell", "edit", "look", "reserve", "pay", "cancel"):
@@ -58,16 +59,20 @@ class Judge(unittest.TestCase):
 
     def test_what_is_left_behind(self):
         for name, value in (("usher_streams", 1.0), ("usher_connections", 2.0),
-                            ("sockets", 8.0), ("threads", 25.0)):
+                            ("sockets", 8.0), ("other_threads", 25.0), ("largest_pool", 5.0)):
             with self.subTest(name):
                 before, self.settled[name] = self.settled[name], value
                 self.assertNotEqual(self.complaints(), "")
                 self.settled[name] = before
 
+    def test_a_pool_may_start_its_last_worker_after_the_load(self):
+        self.settled["largest_pool"] = 4.0
+        self.assertEqual(self.complaints(), "")
+
     def test_a_thread_for_each_client(self):
         for sample in self.samples[SECONDS // 2:]:
-            sample["threads"] = 60.0
-        self.settled["threads"] = 60.0
+            sample["other_threads"] = 60.0
+        self.settled["other_threads"] = 60.0
         self.assertIn("threads grew", self.complaints())
 
     def test_a_request_without_an_answer(self):

@@ -6,12 +6,14 @@ import signal
 import subprocess
 import time
 import urllib.request
+from collections import Counter
 from pathlib import Path
 
 from gateway import SECRET_KEY
 
 START_SECONDS_MAX = 60
 STOP_SECONDS_MAX = 40
+POOL_WORKERS = 4
 OPERATOR_TOKEN = "the operator's token of the soak"
 
 # Small, so that each limit is reached within seconds and memory has to level off: what grows in a
@@ -31,13 +33,15 @@ LIMITS = {
     "limits.stream_buffer_bytes_max": "64KiB",
     "limits.body_bytes_max": "64KiB",
     "accounts.scrypt_n": "1024",
+    "accounts.password_workers": str(POOL_WORKERS),
+    "readers.threads": str(POOL_WORKERS),
     "orders.lifetime": "10s",
     "rate.signins_per_minute_per_client": "0",
     "rate.signups_per_minute_per_client": "0",
     "log.access": "false",
     # A gateway that answers with poison a good part of the time: gateway.py.
     "payments.gateway": "stripe",
-    "payments.workers": "4",
+    "payments.workers": str(POOL_WORKERS),
     "payments.declines_per_buyer_max": "0",
     "payments.declines_per_address_max": "0",
     "payments.reconcile_every": "0s",
@@ -118,6 +122,18 @@ class Node:
             raise SoakError(f"/metrics has no {', '.join(missing)}")
         return values
 
+    def threads(self) -> dict[str, float]:
+        """A pool starts its workers when it first needs them, so they are counted apart."""
+        names: Counter[str] = Counter()
+        for task in Path(f"/proc/{self.pid}/task").iterdir():
+            try:
+                names[(task / "comm").read_text()] += 1
+            except (FileNotFoundError, ProcessLookupError):  # it has ended meanwhile
+                pass
+        pools = [count for name, count in names.items() if name.startswith("pool:")]
+        return {"threads": names.total(), "other_threads": names.total() - sum(pools),
+                "largest_pool": max(pools, default=0)}
+
     def sample(self) -> dict[str, float]:
         status = Path(f"/proc/{self.pid}/status").read_text()
 
@@ -130,7 +146,7 @@ class Node:
                 kinds.append(os.readlink(link))
             except FileNotFoundError:  # closed meanwhile
                 pass
-        return {"rss_bytes": number("VmRSS") * 1024, "threads": number("Threads"),
+        return {"rss_bytes": number("VmRSS") * 1024, **self.threads(),
                 "fds": float(len(kinds)),
                 "sockets": float(sum(kind.startswith("socket:") for kind in kinds)),
                 **self.metrics()}

@@ -1,5 +1,7 @@
 #include "actors/runtime/scheduling/worker_pool.hpp"
 
+#include <sys/prctl.h>
+
 #include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/event_based_actor.hpp>
@@ -82,6 +84,13 @@ caf::behavior work(caf::event_based_actor* self, const caf::actor& dispatcher) {
   };
 }
 
+// The kernel keeps 15 bytes of the name, which tools such as top and perf show.
+caf::behavior work_on_own_thread(caf::event_based_actor* self, const caf::actor& dispatcher,
+                                 const std::string& name) {
+  ::prctl(PR_SET_NAME, name.c_str());
+  return work(self, dispatcher);
+}
+
 class Pool {
  public:
   using Self = caf::stateful_actor<Pool>;
@@ -141,7 +150,8 @@ class Pool {
           " workers: raise the limit (ulimit -u, systemd's TasksMax or the container's pids "
           "limit)");
     if (is_short_) return {};
-    return self_->spawn<caf::monitored + caf::detached>(work, me);
+    return self_->spawn<caf::monitored + caf::detached>(work_on_own_thread, me,
+                                                        "pool:" + options_.name);
   }
 
   static void fail(caf::response_promise& response, std::string why) {
