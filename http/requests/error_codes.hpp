@@ -134,6 +134,7 @@ inline constexpr ErrorCode seat_not_movable{"seat_not_movable"};
 inline constexpr ErrorCode invalid_contact{"invalid_contact"};
 inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
 inline constexpr ErrorCode invalid_message{"invalid_message"};
+inline constexpr ErrorCode not_relistable{"not_relistable"};
 inline constexpr ErrorCode too_many_messages{"too_many_messages"};
 // Pictures.
 inline constexpr ErrorCode picture_too_large{"picture_too_large"};

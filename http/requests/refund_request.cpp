@@ -27,6 +27,13 @@ tl::unexpected<BodyError> refund_error(std::string message, const char* field) {
   return tl::unexpected{BodyError{400, {code::invalid_refund, std::move(message), field}}};
 }
 
+tl::expected<nlohmann::json, BodyError> optional_body(const Request& request) {
+  if (const auto checked = parse_body(request, {}); !checked)
+    return tl::unexpected{checked.error()};
+  if (request.body.empty()) return nlohmann::json::object();
+  return nlohmann::json::parse(request.body, nullptr, /*allow_exceptions=*/false);
+}
+
 // Empty if the body names none.
 tl::expected<std::vector<TicketId>, BodyError> named_tickets(const nlohmann::json& body) {
   const auto list = body.find("ticketIds");
@@ -83,11 +90,9 @@ tl::expected<RefundRequest, BodyError> read_refund_request(const Request& reques
 }
 
 tl::expected<RefundRequest, BodyError> read_void_request(const Request& request) {
-  if (const auto checked = parse_body(request, {}); !checked)
-    return tl::unexpected{checked.error()};
-  const auto body = request.body.empty()
-                        ? nlohmann::json::object()
-                        : nlohmann::json::parse(request.body, nullptr, /*allow_exceptions=*/false);
+  const auto parsed = optional_body(request);
+  if (!parsed) return tl::unexpected{parsed.error()};
+  const nlohmann::json& body = *parsed;
   if (!body.is_object() || body.size() != body.count("ticketIds") + body.count("reason"))
     return refund_error("The body must be an object with no fields other than ticketIds and reason",
                         "");
@@ -101,6 +106,19 @@ tl::expected<RefundRequest, BodyError> read_void_request(const Request& request)
   voiding.tickets = *std::move(tickets);
   voiding.void_reason = *std::move(reason);
   return voiding;
+}
+
+tl::expected<RefundRequest, BodyError> read_relist_request(const Request& request) {
+  const auto body = optional_body(request);
+  if (!body) return tl::unexpected{body.error()};
+  if (!body->is_object() || body->size() != body->count("ticketIds"))
+    return refund_error("The body must be an object with no fields other than ticketIds", "");
+  auto tickets = named_tickets(*body);
+  if (!tickets) return tl::unexpected{tickets.error()};
+  RefundRequest relisting;
+  relisting.tickets = *std::move(tickets);
+  relisting.only_relists = true;
+  return relisting;
 }
 
 }  // namespace usher::http

@@ -1,4 +1,4 @@
-// The bodies of POST /api/orders/:id/refunds and /api/orders/:id/void.
+// The bodies of POST /api/orders/:id/refunds, .../void and .../relist.
 #pragma once
 
 #include "actors/market/sales/payment_service.hpp"
@@ -15,5 +15,6 @@ inline constexpr std::size_t refund_tickets_max = 100;
     const Request& request, bool relists_by_default = false, const ValidationLimits& limits = {});
 // Sets `tickets` and `void_reason`, just as strictly.
 [[nodiscard]] tl::expected<RefundRequest, BodyError> read_void_request(const Request& request);
+[[nodiscard]] tl::expected<RefundRequest, BodyError> read_relist_request(const Request& request);
 
 }  // namespace usher::http

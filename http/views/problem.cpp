@@ -162,6 +162,14 @@ ErrorAnswer answer_to(Rejection rejection) {
               "This order takes no such details, or they have been changed too often"};
     case Rejection::too_many_messages:
       return {409, code::too_many_messages, "The show has reached its limit of messages"};
+    case Rejection::not_relistable:
+      return {409, code::not_relistable,
+              "Only a void ticket that was not used can go back on sale, unless a reseller sold it "
+              "or its show is cancelled"};
+    case Rejection::partly_refunded:
+      return {400, code::refund_too_large,
+              "A part of this price was already refunded as an amount, and the rest of the payment "
+              "is for resold tickets. Refund the remaining amount and void the tickets instead"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

@@ -144,6 +144,10 @@ std::string_view name_of(Rejection rejection) {
       return "contact_not_changeable";
     case Rejection::too_many_messages:
       return "too_many_messages";
+    case Rejection::not_relistable:
+      return "not_relistable";
+    case Rejection::partly_refunded:
+      return "partly_refunded";
   }
   return "unknown";
 }

@@ -86,7 +86,9 @@ enum class Rejection : std::uint16_t {
   seat_not_movable,
   contact_not_changeable,
   too_many_messages,
+  not_relistable,
+  partly_refunded,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::too_many_messages; }
+constexpr Rejection last_of(Rejection) { return Rejection::partly_refunded; }
 
 }  // namespace usher

@@ -131,6 +131,7 @@ Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest reque
   if (request.by_holder) command.by_holder = true;
   command.amount = request.amount;
   command.void_reason = request.void_reason;
+  if (request.only_relists) command.only_relists = true;
   const auto sale = co_await read_sale(market_, order, deadline);
   if (!sale) co_return tl::unexpected{sale.error()};
   if (!request.by_holder &&

@@ -189,7 +189,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const auto* settled = std::get_if<Order::OperatorSettled>(&event))
       tell_of_verdict(mail, id, *before, *settled);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);
-        gone && gone->returned.void_reason)
+        gone && gone->returned.void_reason && !gone->returned.relisted)
       ++voided;
     if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off && !is_undone)
       mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});

@@ -22,6 +22,7 @@ struct RefundRequest {
   std::optional<Money> amount = {};  // instead of tickets, which stay valid unless nothing is left
   std::optional<std::string> void_reason = {};  // voids the tickets without a refund
   UserId member = {};                           // set by refund_order, for the box office's report
+  bool only_relists = false;  // puts void tickets back on sale, and refunds nothing
 };
 
 struct PaymentLocation {

@@ -1,4 +1,4 @@
-// Refunds of a sale, and voiding its tickets without one: /api/orders/:id/refunds and .../void.
+// Refunds of a sale, voiding its tickets without one, and putting void tickets back on sale.
 #include <algorithm>
 #include <utility>
 
@@ -104,7 +104,9 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
 }
 
 // POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> post_void(Context& context, const Request& request) {
+// POST /api/orders/:id/relist {ticketIds?}  ->  the same
+asio::awaitable<Response> change_tickets(decltype(&read_void_request) read, Context& context,
+                                         const Request& request) {
   auto accessing = access_sale(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
@@ -112,7 +114,7 @@ asio::awaitable<Response> post_void(Context& context, const Request& request) {
       result_of(authorise(context.call_by(sale->caller), sale->refund_action(), sale->seller));
   const auto allowed = co_await std::move(judging);
   if (!allowed) co_return problem(allowed.error());
-  auto wanted = read_void_request(request);
+  auto wanted = read(request);
   if (!wanted) co_return problem(wanted.error());
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   wanted->id = RefundId{context.market.ids.new_payment_id(sale->id.slot()).bytes()};
@@ -139,7 +141,10 @@ asio::awaitable<Response> list_refunds(Context& context, const Request& request)
 void add_refund_routes(Routes& routes) {
   routes.on("POST", "/api/orders/:id/refunds", post_refund, claims_key)
       .on("GET", "/api/orders/:id/refunds", list_refunds)
-      .on("POST", "/api/orders/:id/void", post_void, replayed_by(replay_sale));
+      .on("POST", "/api/orders/:id/void", std::bind_front(change_tickets, read_void_request),
+          replayed_by(replay_sale))
+      .on("POST", "/api/orders/:id/relist", std::bind_front(change_tickets, read_relist_request),
+          replayed_by(replay_sale));
 }
 
 }  // namespace usher::http

@@ -107,4 +107,14 @@ bool is_paid_again(const Order::State& order, const TicketId& ticket) {
          !is_refunded && !ends_all_tickets(order, *payment);
 }
 
+bool is_relistable(const OrderId& id, const Order::State& order, const TicketId& ticket_id,
+                   const Ticket::State& ticket) {
+  const TicketReturn* returned = order.find_return(ticket_id);
+  const Ticket::Hold* sale = ticket.sale();
+  if (!returned || !sale || sale->order != id || (returned->relisted && !sale->voided))
+    return false;
+  return !(order.resale && order.resale->by_payout) && !order.is_called_off && !ticket.withdrawn &&
+         !ticket.admission && !ticket.is_being_resold() && !is_paid_again(order, ticket_id);
+}
+
 }  // namespace usher

@@ -38,4 +38,9 @@ namespace usher {
 // A chargeback took the ticket back, the shop has since won, and the buyer is owed nothing for it.
 [[nodiscard]] bool is_paid_again(const Order::State& order, const TicketId& ticket);
 
+// Whether the order has given the ticket up, and nothing else would put it back on sale. A ticket
+// that a reseller was paid for belongs to that reseller again if its money goes back.
+[[nodiscard]] bool is_relistable(const OrderId& id, const Order::State& order,
+                                 const TicketId& ticket_id, const Ticket::State& ticket);
+
 }  // namespace usher

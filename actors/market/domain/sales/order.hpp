@@ -161,6 +161,8 @@ struct Order {
     // The allocator updates the tickets in the same transaction.
     AddedField<bool, 13> is_cleared = {};
     AddedField<UserId, 13> member = {};  // who asks, for a sale at the box office
+    // True or empty: puts the named void tickets back on sale. Only from the allocator.
+    AddedField<bool, 13> only_relists = {};
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is

@@ -134,9 +134,9 @@ bool is_disputed(const Order::Payment& payment) {
 // Later than the sale and earlier returns, whatever the clock says: the time tells their reminders
 // apart.
 TimeMs next_return_time(const OrderChange& change) {
-  const Order::State& order = change.order();
-  return std::max(change.now(),
-                  (order.returns.empty() ? order.ended_at : order.returns.back().at) + 1);
+  TimeMs latest = change.order().ended_at;
+  for (const TicketReturn& each : change.order().returns) latest = std::max(latest, each.at);
+  return std::max(change.now(), latest + 1);
 }
 
 RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
@@ -204,6 +204,38 @@ Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& re
     change.record(Order::Event{Order::TicketReturned{order.buyer, voided}});
   }
   return change.finish();
+}
+
+// If a chargeback is reversed after this, its buyer is owed the price instead of the ticket.
+Order::Decision relist_tickets(OrderChange& change, const std::vector<TicketId>& tickets) {
+  for (const TicketId& ticket : tickets) {
+    const TicketReturn* earlier = change.order().find_return(ticket);
+    if (!earlier) return reject(Rejection::not_relistable);
+    TicketReturn relisted = *earlier;
+    relisted.relisted = true;
+    relisted.at = next_return_time(change);
+    change.record(Order::Event{Order::TicketReturned{change.order().buyer, relisted}});
+  }
+  return change.finish();
+}
+
+// Their resales have paid the buyer, so a seller cannot refund them as well.
+Money resold_prices(const Order::State& order) {
+  Money sum;
+  for (const LineItem& item : order.items())
+    if (const TicketResale* resale = order.find_resale(item.ticket); resale && resale->by_payout)
+      sum.minor += item.price.minor;
+  return sum;
+}
+
+bool reaches_resold_prices(const OrderChange& change, const Refund& refund) {
+  const Money resold = resold_prices(change.order());
+  if (resold == Money{} || refund.origin != Refund::Origin::seller) return false;
+  OrderChange trial{change.order(), change.payment().id, change.now()};
+  trial.record<Order::RefundChanged>(refund);
+  const Money promised = promised_refunds(trial.order(), trial.payment());
+  return promised > promised_refunds(change.order(), change.payment()) &&
+         promised.minor > change.order().total().minor - resold.minor;
 }
 
 // Sets the refund's tickets and amount. It also pays what earlier refunds have left owed.
@@ -347,6 +379,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
       return reject(Rejection::ticket_not_in_order);
 
   if (request.void_reason) return void_tickets(change, request);
+  if (request.only_relists) return relist_tickets(change, request.tickets);
 
   Refund refund{.id = request.refund, .relist = request.relist, .at = now};
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
@@ -354,10 +387,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   if (payment->counter()) refund.member = request.member;
   if (request.amount) {
     Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
-    for (const LineItem& item : items)  // the resale has paid the buyer for it
-      if (const TicketResale* resale = order.find_resale(item.ticket);
-          resale && resale->by_payout && !request.by_operator)
-        most.minor -= item.price.minor;
+    if (!request.by_operator) most.minor -= resold_prices(order).minor;
     if (request.by_holder) return reject(Rejection::not_owner);
     if (*request.amount <= Money{} || *request.amount > most)
       return reject(Rejection::refund_too_large);
@@ -371,6 +401,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
       return change.finish();
   }
   if (is_disputed(*payment)) return reject(Rejection::payment_disputed);
+  if (reaches_resold_prices(change, refund)) return reject(Rejection::partly_refunded);
   if (payment->refunds.size() >= Order::refunds_max + items.size() - 1)
     return reject(Rejection::too_many_refunds);
   record_refund(change, std::move(refund));

@@ -247,6 +247,10 @@ bool has_requested_refund_of(const Order::State& order, const Order::Payment& pa
   });
 }
 
+Money promised_refunds(const Order::State& order, const Order::Payment& payment) {
+  return {position_rules::promised_of(order, payment)};
+}
+
 Money unsent_debt(const Order::State& order, const Order::Payment& payment) {
   if (!payment.has_charge()) return {};
   const auto gone = position_rules::returns_of(order, payment);

@@ -70,4 +70,7 @@ namespace usher {
 [[nodiscard]] std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
                                                                 const TicketId& ticket);
 
+// All that the buyer was granted, whether or not it has been sent.
+[[nodiscard]] Money promised_refunds(const Order::State& order, const Order::Payment& payment);
+
 }  // namespace usher

@@ -40,7 +40,8 @@ Ticket::Decision take_back(const Ticket::State& ticket, const OrderId& order, Ti
     steps.sell(order, at);
   }
   const Ticket::Hold* sale = steps.ticket().sale();
-  if (!sale || sale->order != order || sale->voided) return unchanged();
+  if (!sale || sale->order != order) return unchanged();
+  if (sale->voided && (!relists || ticket.admission || ticket.resale)) return unchanged();
   // The next buyer may have been charged already, so that purchase goes on.
   if (steps.ticket().is_being_resold())
     return steps.amend(Ticket::Voided{order, at, relists}).finish();

@@ -145,6 +145,7 @@ void ClearingBatch::open_books(const OrderId& id) {
 
 Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRefund request) {
   request.is_cleared = true;
+  if (request.only_relists) return relist(id, std::move(request));
   const OrderState before = order(id);
   const auto decided = Order::decide(before.get(), request, now_);
   if (!decided) return refused_for(decided.error());
@@ -154,6 +155,28 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
     if (const auto why = why_not_taken_back(id, *before, after, line.ticket, *ticket(line.ticket),
                                             request.by_holder.has_value()))
       return refused_for(*why);
+  stage(id, request);
+  return {};
+}
+
+// Without named tickets, it takes all that can go back on sale. A repeat changes nothing.
+Answered<void> ClearingBatch::relist(const OrderId& id, Order::RequestRefund request) {
+  const OrderState sale = order(id);
+  const std::set<TicketId> named(request.tickets.begin(), request.tickets.end());
+  std::size_t on_sale = 0;
+  request.tickets.clear();
+  for (const LineItem& line : sale->items()) {
+    if (!named.empty() && !named.contains(line.ticket)) continue;
+    const TicketState now = ticket(line.ticket);
+    const TicketReturn* returned = sale->find_return(line.ticket);
+    const bool is_used = now->admission && now->sale()->order == id;
+    if (is_relistable(id, *sale, line.ticket, *now))
+      request.tickets.push_back(line.ticket);
+    else if (returned && returned->relisted && !is_used)
+      ++on_sale;
+  }
+  if (request.tickets.size() + on_sale < std::max<std::size_t>(named.size(), 1))
+    return refused_for(Rejection::not_relistable);
   stage(id, request);
   return {};
 }
