@@ -81,7 +81,8 @@ usher_layer(usher_mailer FOLDERS actors/market/mail/printing
             FILES actors/market/mail/mailer.cpp actors/market/mail/printer_pool.cpp
             LINK usher_actors dep_asio dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
-            LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)
+            LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json
+                 dep_icu_formats)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
@@ -103,10 +104,11 @@ usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "t
             "others=.")
 usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
             "wiring=/wiring/" "ledger=/ledger/" "archive=/archive/"
-            "office=/(audience|codes|invoices)/" "sales=.")
-usher_units(usher_http "shows=/shows/" "office=/(audience/|codes/|invoices/|office_)"
+            "office=/(audience|codes|identity|invoices|language)/" "sales=.")
+usher_units(usher_http "shows=/shows/" "office=/(audience/|codes/|identity/|invoices/|office_)"
             "routes=/routes/" "views=.")
 usher_cold(usher_config usher_service usher_mailer)
+include(cmake/catalogues.cmake)
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
 configure_file(cmake/openapi_yaml.cpp.in ${PROJECT_BINARY_DIR}/openapi_yaml.cpp @ONLY)

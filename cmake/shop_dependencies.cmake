@@ -8,5 +8,6 @@ pkg_check_modules(printing ${shop_requirement} IMPORTED_TARGET pangocairo cairo-
 usher_dependency(dep_printing $<TARGET_NAME_IF_EXISTS:PkgConfig::printing>)
 usher_dependency(dep_cctz cctz)
 usher_dependency(dep_cmark cmark)
+usher_dependency(dep_icu_formats icui18n)
 usher_dependency(dep_zlib z)
 usher_dependency(dep_csv csv)  # libcsv has no pkg-config file

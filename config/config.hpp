@@ -93,6 +93,7 @@ struct OrderSettings {
   std::int64_t lifetime_ms = 15 * 60'000;
   std::size_t live_per_buyer_max = 10;  // 0, also in the next two: no such limit
   std::size_t unpaid_places_max = 0;
+  std::size_t guest_places_max = 100;
   std::size_t repeated_holds_max = 0;
   std::int64_t repeat_window_ms = 86'400'000;
 };
@@ -111,6 +112,7 @@ struct PaymentSettings {
   bool hundredths = false;
   std::string stripe_base_url = "https://api.stripe.com";
   std::string stripe_publishable_key;  // no secret: the page carries it
+  std::string methods = "card";        // separated by commas
   std::int64_t stripe_timeout_ms = 10'000;
   std::size_t workers = 32;
   std::size_t queue_max = 100'000;

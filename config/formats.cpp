@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "base/currency.hpp"
@@ -101,6 +102,24 @@ bool is_cluster_name(std::string_view text) {
          std::all_of(text.begin(), text.end(), [](char c) {
            return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
          });
+}
+
+std::vector<std::string> payment_methods(std::string_view text) {
+  std::vector<std::string> methods(1);
+  for (const char c : text) {
+    if (c == ',') methods.emplace_back();
+    if (c != ',' && c != ' ') methods.back() += c;
+  }
+  return methods;
+}
+
+// Only those that settle within a hold. A direct debit takes days.
+bool is_payment_methods(std::string_view text) {
+  std::set<std::string> unused{"card",   "bancontact",  "blik",      "eps",
+                               "ideal",  "klarna",      "mobilepay", "p24",
+                               "paypal", "revolut_pay", "twint"};
+  return std::ranges::all_of(payment_methods(text),
+                             [&](const std::string& each) { return unused.erase(each) == 1; });
 }
 
 bool is_publishable_key(std::string_view text) {

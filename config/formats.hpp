@@ -1,7 +1,9 @@
 // What a text setting may look like. Each `is_` answers whether the text has the form in its name.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace usher {
 
@@ -37,5 +39,8 @@ namespace usher {
 [[nodiscard]] bool is_publishable_key(std::string_view text);
 // Only its scheme. The server checks the rest, together with the credentials.
 [[nodiscard]] bool is_archive_url(std::string_view text);
+
+[[nodiscard]] std::vector<std::string> payment_methods(std::string_view text);
+[[nodiscard]] bool is_payment_methods(std::string_view text);
 
 }  // namespace usher

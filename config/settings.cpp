@@ -210,6 +210,9 @@ std::vector<Setting> all_settings() {
       count(SETTING(orders, unpaid_places_max), 0, 1'000'000,
             "Maximum tickets in all unpaid orders of one buyer, and so also in one order. Over the "
             "limit: 400. 0: unlimited."),
+      count(SETTING(orders, guest_places_max), 0, 1'000'000,
+            "Maximum tickets in all unpaid orders of the guests at one network address. Over the "
+            "limit: 400. 0: every buyer needs an account."),
       count(SETTING(orders, repeated_holds_max), 0, 1'000,
             "How many orders a buyer may cancel or let expire within repeat_window. Over the "
             "limit: 429. 0: unlimited."),
@@ -235,6 +238,11 @@ std::vector<Setting> all_settings() {
       text(SETTING(payments, stripe_base_url), is_base_url,
            "http:// or https://, a host and an optional port, without a path",
            "Base URL of the Stripe API. May point to a test server."),
+      text(SETTING(payments, methods), is_payment_methods,
+           "one or more of card, bancontact, blik, eps, ideal, klarna, mobilepay, p24, paypal, "
+           "revolut_pay and twint, separated by commas",
+           "The payment methods that the web client offers with stripe_intents. card includes "
+           "Apple Pay and Google Pay."),
       text(SETTING(payments, stripe_publishable_key), is_publishable_key,
            "empty, or pk_ and up to 252 letters, digits and _",
            "Enables Stripe's card form in the web client. Empty: card payments are available "

@@ -77,6 +77,8 @@ tags:
   - {name: tickets, description: What is for sale}
   - {name: shows, description: Dated performances with seats or general admission}
   - {name: orders, description: Reservations and purchases of the signed-in user}
+  - {name: guests, description: Buying without an account}
+  - {name: shop, description: "The name, colour, logo and legal pages"}
   - {name: payments, description: Paying for a reservation}
   - {name: codes, description: "Discounts, hidden categories and presales"}
   - {name: box office, description: "Sales at the counter, moves and the cash report"}
@@ -384,7 +386,7 @@ paths:
       operationId: printOrder
       summary: The caller's valid tickets of an order.
       description: The box office can also print the orders that it has sold.
-      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
       responses:
@@ -406,7 +408,7 @@ paths:
       tags: [orders]
       operationId: printTicket
       summary: One ticket, for its holder.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
       responses:
@@ -427,7 +429,7 @@ paths:
       operationId: joinQueue
       summary: Take a place in a show's waiting room, or keep it.
       description: Repeat it every `pollInMs`, also while shopping. Orders get 403 until the status is `admitted`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {visitor: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
         - $ref: '#/components/parameters/QueueToken'
@@ -447,7 +449,7 @@ paths:
       tags: [orders]
       operationId: pollQueue
       summary: Keep a place without taking a new one.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {visitor: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
         - $ref: '#/components/parameters/QueueToken'
@@ -466,7 +468,7 @@ paths:
       tags: [orders]
       operationId: leaveQueue
       summary: Give up a place.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {visitor: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
         - $ref: '#/components/parameters/QueueToken'
@@ -1024,6 +1026,7 @@ paths:
               properties:
                 ticketId: {$ref: '#/components/schemas/Id'}
                 ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+                termsVersion: {allOf: [{$ref: '#/components/schemas/Id'}], description: "The terms that the buyer accepts, from GET /api/shop. Only for a show's own places; other orders take it with the payment."}
                 showId: {$ref: '#/components/schemas/Id'}
                 code: {type: string, description: 'A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales.'}
                 items:
@@ -1127,7 +1130,7 @@ paths:
       tags: [orders]
       operationId: getOrder
       summary: One order of the caller.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
@@ -1149,7 +1152,7 @@ paths:
       description: |
         Cancelling again is 204 as well, also with the `If-Match` of the first time. A complete
         order: 400. While a payment is being made: 400 with `Retry-After`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -1201,7 +1204,7 @@ paths:
       tags: [orders]
       operationId: getOrderHistory
       summary: What happened to an order of the caller, by version.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/AfterVersion'}
@@ -1250,7 +1253,7 @@ paths:
         - `tok_laterDispute`: paid; the next sync by the seller or the operator finds a lost dispute.
 
         Each also works as a `paymentMethod`, such as `pm_card_visa`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1261,6 +1264,7 @@ paths:
               type: object
               required: [orderId]
               properties:
+                termsVersion: {allOf: [{$ref: '#/components/schemas/Id'}], description: "The terms that the buyer accepts, from GET /api/shop."}
                 paymentMethod: {type: string, pattern: '^pm_', description: A payment method's id. Required unless there is a `token`.}
                 token: {type: string, minLength: 1, description: "The card token's id, from the gateway."}
                 orderId: {$ref: '#/components/schemas/Id'}
@@ -1328,7 +1332,7 @@ paths:
       summary: An order's payment, refunds and disputes.
       description: |
         For the buyer, the seller and the operator.
-      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1351,7 +1355,7 @@ paths:
       description: |
         Call this after a 3-D Secure challenge. For the seller and the operator it also reads the
         refunds and disputes of a paid order.
-      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       requestBody:
@@ -1380,7 +1384,7 @@ paths:
       tags: [payments]
       operationId: listRefunds
       summary: An order's refunds.
-      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1411,7 +1415,7 @@ paths:
         The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
         then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
         tickets of the order that they hold, and gets 401 if one of them is not free.
-      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1493,12 +1497,582 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/relist:
+    post:
+      tags: [payments]
+      operationId: relistTickets
+      summary: Put void tickets of an order back on sale.
+      description: |
+        For those who may refund the order. By default it takes every ticket that can go back. 409
+        `not_relistable` if a named ticket cannot, or none can.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}}}
+            example: {}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/guests:
+    post:
+      tags: [guests]
+      operationId: createVisitor
+      summary: Get a token with which to queue and order without an account.
+      description: |
+        It is limited like a sign-up. 403 `account_required` if the shop sells only to accounts.
+      responses:
+        '201':
+          description: The token.
+          content:
+            application/json:
+              schema: {type: object, required: [token, expiresAt], properties: {token: {type: string}, expiresAt: {type: string, format: date-time}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/guests/orders:
+    post:
+      tags: [guests]
+      operationId: createGuestOrder
+      summary: Order a show's tickets as a guest.
+      description: |
+        The tickets are named as in POST /api/orders. The answer's token opens this order and nothing else.
+        403 `account_required` for a resale, and for a show with `needsAccount`.
+      security: [{visitor: []}]
+      parameters:
+        - {$ref: '#/components/parameters/QueueToken'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, termsVersion: {$ref: '#/components/schemas/Id'}}}
+            example: {showId: 6650a1b2c3d4e5f601234567, items: [{category: Adult, quantity: 2}], name: A. Buyer, email: buyer@example.com}
+      responses:
+        '201':
+          description: The order's ID and token.
+          content:
+            application/json:
+              schema: {type: object, required: [orderId, token], properties: {orderId: {$ref: '#/components/schemas/Id'}, token: {type: string}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/claim:
+    post:
+      tags: [guests]
+      operationId: claimOrder
+      summary: Add a guest's paid order to the signed-in account.
+      description: |
+        Its codes stay valid, and its token ends.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}}}
+            example: {token: ug_TOKEN}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/address:
+    post:
+      tags: [guests]
+      operationId: correctAddress
+      summary: Correct a guest's e-mail address.
+      description: |
+        For the guest, the box office and the operator. The old link and codes stop working, and the tickets
+        are mailed to the new address.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [email], properties: {email: {type: string}, reason: {type: string}}}
+            example: {email: buyer@example.com}
+      responses:
+        '200':
+          description: The guest gets the new token, but not on a repeat.
+          content:
+            application/json:
+              schema: {type: object, properties: {token: {type: string}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/mail:
+    get:
+      tags: [audience]
+      operationId: listOrderMail
+      summary: The newest 100 mails about an order.
+      description: |
+        For its seller, and for the operator, who also gets the seller's address.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The mails.
+          content:
+            application/json:
+              schema: {type: object, required: [mail], properties: {mail: {type: array, items: {$ref: '#/components/schemas/Mail'}}, sellerEmail: {type: string}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [audience]
+      operationId: resendTickets
+      summary: Mail an order's tickets to its buyer again.
+      description: |
+        For the buyer, the box office and the operator.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {reason: {type: string}}}
+            example: {}
+      responses:
+        '202':
+          description: The mail is queued.
+          content:
+            application/json:
+              schema: {type: object}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/orders/search:
+    post:
+      tags: [operations]
+      operationId: searchAllOrders
+      summary: Search every seller's orders.
+      description: |
+        As POST /api/seller/orders/search. The reason enters the audit log, and the text does not.
+      security: [{operator: []}]
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [text, reason], properties: {text: {type: string}, showId: {$ref: '#/components/schemas/Id'}, reason: {type: string}}}
+            example: {text: K7Q2-M9XD, reason: The buyer called}
+      responses:
+        '200':
+          description: At most 50 orders, newest first.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/gifts:
+    post:
+      tags: [admission]
+      operationId: createGift
+      summary: Offer tickets to whoever opens a link.
+      description: |
+        The link is `/gift#token=TOKEN`, and is mailed to `email` if there is one. The tickets stay with the
+        giver until it is accepted. An offer ends an earlier one, and an open resale.
+      security: [{session: []}, {bearer: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, email: {type: string}}}
+            example: {ticketIds: [6650a1b2c3d4e5f601234567], email: friend@example.com}
+      responses:
+        '201':
+          description: The link's token.
+          content:
+            application/json:
+              schema: {type: object, required: [token], properties: {token: {type: string}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/gifts/preview:
+    post:
+      tags: [admission]
+      operationId: previewGift
+      summary: The tickets that a link still offers.
+      description: |
+        400 `invalid_link` if there are none.
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}}}
+            example: {token: uf_TOKEN}
+      responses:
+        '200':
+          description: The tickets.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/GiftTicket'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/gifts/accept:
+    post:
+      tags: [admission]
+      operationId: acceptGift
+      summary: Take the tickets that a link offers.
+      description: |
+        They get new codes. After a refusal or a failure, a repeat takes those that are left.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}}}
+            example: {token: uf_TOKEN}
+      responses:
+        '204':
+          description: They are in the wallet.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/gift:
+    delete:
+      tags: [admission]
+      operationId: withdrawGift
+      summary: Take a ticket out of its gift.
+      security: [{session: []}, {bearer: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      responses:
+        '200':
+          description: The ticket.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pass'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/address:
+    post:
+      tags: [users]
+      operationId: requestAddressChange
+      summary: Ask to change the account's e-mail address.
+      description: |
+        The new address gets a link that works for a day, and the old one a notice.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [email, password], properties: {email: {type: string}, password: {type: string}}}
+            example: {email: new@example.com, password: correct horse}
+      responses:
+        '202':
+          description: The mails are queued.
+          content:
+            application/json:
+              schema: {type: object}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/address/complete:
+    post:
+      tags: [users]
+      operationId: changeAddress
+      summary: Change the address with the mailed token.
+      description: |
+        It ends all sessions and starts a new one.
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [token, password], properties: {token: {type: string}, password: {type: string}}}
+            example: {token: TOKEN, password: correct horse}
+      responses:
+        '200':
+          description: The user.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/language:
+    put:
+      tags: [users]
+      operationId: setLanguage
+      summary: Set the language of the account's mail.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [language], properties: {language: {type: string}}}
+            example: {language: de-CH}
+      responses:
+        '204':
+          description: It is set.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shop:
+    get:
+      tags: [shop]
+      operationId: getShop
+      summary: The shop's identity, and what it offers.
+      responses:
+        '200':
+          description: The shop.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shop'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shop/logo:
+    get:
+      tags: [shop]
+      operationId: getLogo
+      summary: The shop's logo.
+      parameters:
+        - {name: v, in: query, schema: {type: string}, description: "Its version, which makes the answer cacheable."}
+      responses:
+        '200':
+          description: A PNG file of at most 320 pixels.
+          content: {image/png: {schema: {type: string, format: binary}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shop/pages/{name}:
+    get:
+      tags: [shop]
+      operationId: getLegalPage
+      summary: A legal page.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, enum: [imprint, terms, privacy]}}
+        - {name: version, in: query, schema: {$ref: '#/components/schemas/Id'}, description: An earlier version.}
+      responses:
+        '200':
+          description: The page, as Markdown and as safe HTML.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LegalPage'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/shop:
+    put:
+      tags: [shop]
+      operationId: setShop
+      summary: Set the shop's name, colour and contact.
+      description: |
+        A field that is left out becomes empty.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {name: {type: string, maxLength: 60}, colour: {type: string}, email: {type: string}, phone: {type: string, maxLength: 60}}}
+            example: {name: Town Theatre, colour: '#0b6e4f'}
+      responses:
+        '200':
+          description: The shop.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shop'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/shop/pages/{name}:
+    put:
+      tags: [shop]
+      operationId: setLegalPage
+      summary: Write a legal page in Markdown.
+      description: |
+        An empty text removes the page. Earlier versions stay readable.
+      security: [{operator: []}]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, enum: [imprint, terms, privacy]}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, required: [text], properties: {text: {type: string, maxLength: 40000}}}
+            example: {text: Tickets cannot be exchanged.}
+      responses:
+        '200':
+          description: The shop.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shop'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/shop/logo:
+    put:
+      tags: [shop]
+      operationId: setLogo
+      summary: Upload the logo.
+      description: |
+        A JPEG, PNG or WebP file, with the limits of a show's picture.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The shop.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shop'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [shop]
+      operationId: removeLogo
+      summary: Remove the logo.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '200':
+          description: The shop.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shop'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/orders/{id}/tickets:
     get:
       tags: [admission]
       operationId: listOrderTickets
       summary: An order's tickets, with the codes that the caller holds.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1537,7 +2111,7 @@ paths:
       tags: [admission]
       operationId: getTicketCode
       summary: One ticket with its code, for its holder.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1553,7 +2127,7 @@ paths:
       tags: [admission]
       operationId: replaceTicketCode
       summary: Void the code and issue a new one.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1584,7 +2158,7 @@ paths:
       description: |
         With `tickets.transfer_needs_confirmation`, the recipient gets no code until their address is
         confirmed. If the shop also sends no mail, an unconfirmed recipient is 400 `address_unconfirmed`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -3664,7 +4238,7 @@ paths:
         For the buyer, or for the box office if it made the sale. It replaces all four fields.
         `email` counts only for a sale of the box office, where a new address gets the tickets with
         new codes. An invoice never changes, so a buyer sets the address before paying.
-      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -3694,7 +4268,7 @@ paths:
       summary: Erase an order's name and addresses.
       description: >-
         Invoices keep what they say.
-      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5466,6 +6040,8 @@ components:
     session: {type: apiKey, in: cookie, name: 'express:sess'}
     bearer: {type: http, scheme: bearer, bearerFormat: JWT, description: "The session cookie's token."}
     operator: {type: http, scheme: bearer, description: "The operator token."}
+    visitor: {type: http, scheme: bearer, description: "The token from POST /api/guests."}
+    guest: {type: http, scheme: bearer, description: "The token of a guest's order."}
     staff: {type: http, scheme: bearer, description: "The token of a staff link."}
     apiKey: {type: http, scheme: bearer, description: "The token of an organisation's API key."}
     service: {type: http, scheme: bearer, description: "A service token: `usher token create`."}
@@ -6048,6 +6624,12 @@ components:
         - `invalid_contact`: A name or address is not valid, or cannot be changed.
         - `invalid_invoice_details`: The seller's invoice details are not valid, or are missing.
         - `invalid_message`: The message is not valid, or cannot be sent for this show.
+        - `not_relistable`: The ticket cannot go back on sale.
+        - `account_required`: A guest cannot do this, or the show needs a confirmed account.
+        - `order_has_account`: The guest's order was added to an account.
+        - `address_not_changeable`: The account has changed its address too often, or needs a rewrite first.
+        - `invalid_identity`: A field of the shop's identity is not valid.
+        - `invalid_gift`: The gift's tickets or address are not valid.
         - `too_many_messages`: The show's quota of messages is used up.
         - `picture_too_large`: The picture has too many bytes or pixels.
         - `invalid_picture`: The file is damaged, or is not a JPEG, PNG or WebP picture.
@@ -6083,6 +6665,7 @@ components:
       properties:
         id: {type: string}
         email: {type: string, description: Absent once the account is closed.}
+        language: {type: string, description: Of its mail. Absent if the user has never stated one.}
         confirmed: {type: boolean}
         blocked: {type: boolean}
         closed: {type: boolean}
@@ -6118,7 +6701,7 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -6142,7 +6725,7 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
-            seats_moved and message.
+            seats_moved, message, resale_cancelled, gift, change_address and address_notice.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -6150,7 +6733,7 @@ components:
         title: {type: string, description: The title of that ticket or show.}
         attempts: {type: integer}
         error: {type: string, description: "The server's last reply, with addresses masked."}
-        outcome: {type: string, enum: [rejected, expired], description: Only failed mail has this field and the next two.}
+        outcome: {type: string, enum: [sent, rejected, expired, suppressed, obsolete], description: Absent while it waits. Only failed mail has the next two fields.}
         failedAt: {type: string, format: date-time}
         canResend: {type: boolean, description: False once its link or offer has expired.}
     QueuePlace:
@@ -6353,6 +6936,9 @@ components:
         taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
         tax: {type: number, description: The part of the total that is tax.}
         contact: {$ref: '#/components/schemas/Contact'}
+        guest: {type: boolean, description: Present if a guest ordered it online. False once it has joined an account.}
+        terms: {type: object, required: [version, acceptedAt], properties: {version: {$ref: '#/components/schemas/Id'}, acceptedAt: {type: string, format: date-time}}}
+        showCancelled: {type: boolean, description: Present once the order knows that its show is cancelled.}
         invoicePending: {type: boolean, description: Present while an invoice or credit note waits for its number.}
         invoices: {type: array, items: {$ref: '#/components/schemas/Invoice'}}
         refunded: {type: number, description: Refunds that were sent.}
@@ -6538,6 +7124,22 @@ components:
         pending: {type: boolean, description: Some document waits for its number.}
         live: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
         test: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
+    Shop:
+      type: object
+      required: [name, email, phone, versions, sendsMail, guestCheckout]
+      properties:
+        name: {type: string}
+        email: {type: string}
+        phone: {type: string}
+        colour: {type: string}
+        colourOnLight: {type: string, description: A shade of the colour that is readable on a light background.}
+        colourOnDark: {type: string}
+        versions: {type: object, properties: {logo: {$ref: '#/components/schemas/Id'}, imprint: {$ref: '#/components/schemas/Id'}, terms: {$ref: '#/components/schemas/Id'}, privacy: {$ref: '#/components/schemas/Id'}}}
+        sendsMail: {type: boolean}
+        guestCheckout: {type: boolean}
+        paymentMethods: {type: array, items: {type: string}, description: Present if a payment's `token` may be a confirmation token of Stripe's Payment Element.}
+    LegalPage: {type: object, required: [version, text, html], properties: {version: {$ref: '#/components/schemas/Id'}, text: {type: string}, html: {type: string}}}
+    GiftTicket: {type: object, required: [id, title], properties: {id: {$ref: '#/components/schemas/Id'}, title: {type: string}, show: {$ref: '#/components/schemas/ShowFacts'}, showId: {$ref: '#/components/schemas/Id'}, section: {type: string}, row: {type: string}, seat: {type: string}}}
     FoundOrder:
       type: object
       required: [orderId, orderStatus, createdAt, title, buyer, resale]
@@ -6627,6 +7229,7 @@ components:
         saleClosesAt: {type: [string, 'null'], description: 'By default at the start.'}
         limitPerBuyer: {type: [integer, string, 'null']}
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
@@ -6698,6 +7301,7 @@ components:
         saleClosesAtUtc: {type: [string, 'null']}
         limitPerBuyer: {type: [integer, 'null']}
         waitingRoom: {type: [integer, 'null']}
+        needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         resaleCapPercent: {type: [integer, 'null']}
         offerMinutes: {type: integer}
         seats: {type: integer}
@@ -6748,6 +7352,7 @@ components:
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
         limitPerBuyer: {type: [integer, string, 'null']}
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
@@ -6802,6 +7407,7 @@ components:
         saleOpensAtUtc: {type: [string, 'null']}
         limitPerBuyer: {type: [integer, 'null']}
         waitingRoom: {type: [integer, 'null']}
+        needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         resaleCapPercent: {type: [integer, 'null']}
         offerMinutes: {type: integer}
         seats: {type: integer}
@@ -7283,6 +7889,7 @@ components:
         beingRefunded: {type: boolean, description: "Present while a refund is under way, so the code does not admit and the ticket cannot change hands."}
         disputed: {type: boolean, description: "Present while its payment is disputed, so it cannot be resold."}
         voidReason: {type: string, description: "For its buyer, in the tickets of an order, if it was voided without a refund."}
+        offeredAsGift: {type: boolean, description: Present while a link offers it.}
         withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
@@ -7353,7 +7960,8 @@ components:
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
                  transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
                  deadline_moved, show_changed, resale_undone, books_changed, payment_adopted,
-                 ticket_reinstated, seats_moved, message_sent, contact_set, contact_erased, document_issued]
+                 ticket_reinstated, seats_moved, message_sent, contact_set, contact_erased, document_issued,
+                 link_issued, assigned, terms_accepted]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
@@ -7782,4 +8390,5 @@ components:
         show: {$ref: '#/components/schemas/Show', description: On the page of a show.}
         production: {$ref: '#/components/schemas/Production', description: On the page of a production.}
         config: {$ref: '#/components/schemas/Config'}
+        shop: {$ref: '#/components/schemas/Shop'}
         serverTime: {type: string, format: date-time}

@@ -9,6 +9,7 @@
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "base/host_port.hpp"
 #include "base/hundredths.hpp"
+#include "config/formats.hpp"
 #include "http/requests/shows/seat_file.hpp"
 
 namespace usher::cli {
@@ -58,7 +59,8 @@ MarketOptions runtime_options(const Config& config) {
                    .shows_per_account_max = config.shows.per_account_max,
                    .transfer_needs_confirmation =
                        config.tickets.transfer_needs_confirmation && config.mail.is_on(),
-                   .sellers_need_approval = config.accounts.sellers_need_approval};
+                   .sellers_need_approval = config.accounts.sellers_need_approval,
+                   .guest_places_max = config.orders.guest_places_max};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
@@ -249,6 +251,7 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;
   options.sign_ups = per_minute(config.rate.signups_per_minute_per_client);
   options.sellers_need_approval = config.accounts.sellers_need_approval;
+  options.payment_methods = payment_methods(config.payments.methods);
   options.refuses_unconfirmed_recipients =
       config.tickets.transfer_needs_confirmation && !config.mail.is_on();
   options.gateway = config.payments.gateway;
@@ -277,6 +280,9 @@ std::unique_ptr<PaymentGateway> make_gateway(const Config& config, const Secrets
   options.attempts_max = stripe_attempts_max;
   options.ca_file = config.payments.stripe_ca_file;
   options.uses_intents = config.payments.gateway == "stripe_intents";
+  options.methods = payment_methods(config.payments.methods);
+  if (!config.server.public_url.empty())
+    options.public_url = completed_url(config.server.public_url);
   // Stripe's defaults: 25 calls a second per endpoint, and 100 per account (25 in test mode).
   constexpr std::int64_t default_rate = 25, live_account_factor = 4;
   std::int64_t rate = config.payments.calls_per_second;

@@ -98,6 +98,7 @@ add_subdirectory(admission)
 add_subdirectory(archive)
 add_subdirectory(ledger)
 add_subdirectory(office)
+add_subdirectory(storefront)
 add_subdirectory(routes)
 
 # `--seeds -4` was tried for ever.

@@ -22,6 +22,7 @@ class AuditLog;
 class DeclineLimit;
 class FeedService;
 class HoldLimits;
+class IdentityService;
 class InvoiceService;
 class LedgerService;
 class MailOutbox;
@@ -71,6 +72,7 @@ struct Market {
   VoucherService& vouchers;
   InvoiceService& invoices;
   AudienceService& audience;
+  IdentityService& identity;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

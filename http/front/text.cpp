@@ -1,6 +1,7 @@
 #include "http/front/text.hpp"
 
 #include "base/hex.hpp"
+#include "base/html.hpp"
 #include "http/front/ascii.hpp"
 
 namespace usher::http {
@@ -68,31 +69,6 @@ std::string_view without_blanks(std::string_view text) {
   return text;
 }
 
-std::string escaped_for_html(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      case '\'':
-        out += "&#39;";
-        break;
-      default:
-        out += c;
-    }
-  }
-  return out;
-}
+std::string escaped_for_html(std::string_view text) { return html_text(text); }
 
 }  // namespace usher::http

@@ -135,6 +135,11 @@ inline constexpr ErrorCode invalid_contact{"invalid_contact"};
 inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
 inline constexpr ErrorCode invalid_message{"invalid_message"};
 inline constexpr ErrorCode not_relistable{"not_relistable"};
+inline constexpr ErrorCode account_required{"account_required"};
+inline constexpr ErrorCode address_not_changeable{"address_not_changeable"};
+inline constexpr ErrorCode invalid_identity{"invalid_identity"};
+inline constexpr ErrorCode invalid_gift{"invalid_gift"};
+inline constexpr ErrorCode order_has_account{"order_has_account"};
 inline constexpr ErrorCode too_many_messages{"too_many_messages"};
 // Pictures.
 inline constexpr ErrorCode picture_too_large{"picture_too_large"};

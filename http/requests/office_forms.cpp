@@ -1,8 +1,11 @@
 #include "http/requests/office_forms.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "actors/market/admission/gifts.hpp"
+#include "actors/market/domain/colour.hpp"
 #include "actors/market/mail/mime.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
@@ -124,15 +127,19 @@ void read_party(FormReader& form, Party& party, bool is_required) {
   form.read_line({"taxId", "The tax number"}, tax_id_length_max, party.tax_id, false);
 }
 
-Contact contact_in(FormReader& form) {
+std::string email_in(FormReader& form, bool is_required) {
+  const Field field{"email", "The e-mail address"};
+  std::string email;
+  form.read_line(field, email_length_max, email, is_required);
+  if (!email.empty() && (!is_email(email) || !smtp_address(email)))
+    form.complain(field, "is not valid");
+  return email;
+}
+
+Contact contact_in(FormReader& form, bool needs_email = false) {
   Party party;
   read_party(form, party, /*is_required=*/false);
-  Contact contact{party.name, party.address, party.tax_id};
-  const Field email{"email", "The e-mail address"};
-  form.read_line(email, email_length_max, contact.email, /*is_required=*/false);
-  if (!contact.email.empty() && (!is_email(contact.email) || !smtp_address(contact.email)))
-    form.complain(email, "is not valid");
-  return contact;
+  return {party.name, party.address, party.tax_id, email_in(form, needs_email)};
 }
 
 }  // namespace
@@ -226,6 +233,68 @@ Validated<ShowMessage> read_message(std::string_view json) {
     form.read_line({"subject", "The subject"}, ShowMessage::subject_length_max, message.subject);
     form.read_lines({"text", "The text"}, ShowMessage::text_length_max, message.text, true);
     return form.finish(std::move(message));
+  });
+}
+
+Validated<Contact> read_guest(std::string_view json) {
+  return form_body(json, code::invalid_contact).and_then([](const JsonNode& body) {
+    FormReader form{body, code::invalid_contact};
+    Contact contact = office_forms::contact_in(form, /*needs_email=*/true);
+    if (without_blanks(contact.name).empty()) form.complain({"name", "The name"}, "is required");
+    return form.finish(std::move(contact));
+  });
+}
+
+Validated<std::string> read_email(std::string_view json) {
+  return form_body(json, code::invalid_email).and_then([](const JsonNode& body) {
+    FormReader form{body, code::invalid_email};
+    return form.finish(office_forms::email_in(form, /*is_required=*/true));
+  });
+}
+
+Validated<GiftForm> read_gift(std::string_view json) {
+  return form_body(json, code::invalid_gift).and_then([](const JsonNode& body) {
+    FormReader form{body, code::invalid_gift};
+    const JsonNode* list = body.find("ticketIds");
+    std::set<TicketId> tickets;
+    if (list && list->kind == JsonNode::Kind::array && list->children.size() <= gift_tickets_max)
+      for (const JsonNode& each : list->children)
+        if (const auto id = TicketId::parse(each.text)) tickets.insert(*id);
+    if (!list || tickets.empty() || tickets.size() != list->children.size())
+      form.complain(
+          {"ticketIds", "TicketIds"},
+          "must be a list of 1 to " + std::to_string(gift_tickets_max) + " different ticket ids");
+    return form.finish(GiftForm{{tickets.begin(), tickets.end()},
+                                office_forms::email_in(form, /*is_required=*/false)});
+  });
+}
+
+Validated<ShopIdentity::Details> read_shop_details(std::string_view json) {
+  return form_body(json, code::invalid_identity).and_then([](const JsonNode& body) {
+    FormReader form{body, code::invalid_identity};
+    ShopIdentity::Details shop;
+    const FormReader::Field colour{"colour", "The colour"};
+    form.read_line({"name", "The name"}, shop_text_length_max, shop.name, /*is_required=*/false);
+    form.read_line({"phone", "The phone number"}, shop_text_length_max, shop.phone,
+                   /*is_required=*/false);
+    form.read_line(colour, shop_text_length_max, shop.colour, /*is_required=*/false);
+    if (const auto parsed = Colour::parse(shop.colour))
+      shop.colour = parsed->text();
+    else if (!shop.colour.empty())
+      form.complain(colour, "must have the form #1a2b3c");
+    shop.email = office_forms::email_in(form, /*is_required=*/false);
+    return form.finish(std::move(shop));
+  });
+}
+
+Validated<std::string> read_legal_text(std::string_view json) {
+  return form_body(json, code::invalid_identity).and_then([](const JsonNode& body) {
+    FormReader form{body, code::invalid_identity};
+    const FormReader::Field field{"text", "The text"};
+    std::string text;
+    if (!body.find(field.name)) form.complain(field, "is required");
+    form.read_lines(field, legal_text_length_max, text);
+    return form.finish(std::move(text));
   });
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/market/domain/accounts/identity.hpp"
 #include "actors/market/domain/sales/invoicer.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "http/requests/validation.hpp"
@@ -50,5 +51,22 @@ struct OrderSearch {
   std::optional<ShowId> show;
 };
 [[nodiscard]] Validated<OrderSearch> read_order_search(std::string_view json);
+
+// Like a contact, but the name and the e-mail address are required.
+[[nodiscard]] Validated<Contact> read_guest(std::string_view json);
+// {email}
+[[nodiscard]] Validated<std::string> read_email(std::string_view json);
+
+struct GiftForm {
+  std::vector<TicketId> tickets;
+  std::string email;  // may be empty
+};
+[[nodiscard]] Validated<GiftForm> read_gift(std::string_view json);
+
+inline constexpr std::size_t shop_text_length_max = 60, legal_text_length_max = 40'000;
+// {name?, colour?, email?, phone?}
+[[nodiscard]] Validated<ShopIdentity::Details> read_shop_details(std::string_view json);
+// {text}, which may be empty
+[[nodiscard]] Validated<std::string> read_legal_text(std::string_view json);
 
 }  // namespace usher::http

@@ -61,6 +61,7 @@ struct RouteOptions {
   [[nodiscard]] const Currency& currency() const { return validation.currency; }
   std::string gateway = "sandbox";  // or stripe_intents, or stripe
   std::optional<std::string> stripe_publishable_key;
+  std::vector<std::string> payment_methods = {"card"};
   std::vector<std::string> webhook_secrets;  // of Stripe's events; empty: they are not accepted
   DurationMs webhook_tolerance_ms = 5 * 60'000;
   bool connect = false;  // sellers are paid through payout accounts

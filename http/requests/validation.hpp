@@ -16,10 +16,10 @@
 namespace usher::http {
 
 // Every field that a route reads from a body.
-inline constexpr std::array<std::string_view, 18> body_names = {
-    "email",     "password", "title",  "price",     "ticketId",      "token",
-    "orderId",   "verdict",  "charge", "note",      "paymentMethod", "challenge",
-    "returnUrl", "country",  "showId", "ticketIds", "items",         "despiteDispute"};
+inline constexpr std::array<std::string_view, 19> body_names = {
+    "email",   "password",  "title", "price",          "ticketId",    "token",     "orderId",
+    "verdict", "charge",    "note",  "paymentMethod",  "challenge",   "returnUrl", "country",
+    "showId",  "ticketIds", "items", "despiteDispute", "termsVersion"};
 
 struct ValidationLimits {
   std::size_t password_length_min = 4;   // characters

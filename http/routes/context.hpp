@@ -43,6 +43,11 @@ inline constexpr RateLimit code_guesses_per_client{.per_second = 1.0 / 10, .burs
 // E-mail addresses that one seller's box office enters, on each node. Each is sent a mail.
 inline constexpr RateLimit guest_addresses_per_seller{.per_second = 1.0 / 10, .burst = 300};
 
+// Gifts, corrected addresses and repeated confirmations that one buyer asks for, on each node.
+inline constexpr RateLimit mails_per_buyer{.per_second = 1.0 / 60, .burst = 30};
+// On each node. Every picture stays in the journal.
+inline constexpr RateLimit pictures_per_seller{.per_second = 1.0 / 30, .burst = 40};
+
 struct Context {
   Context(Market& the_market, RouteOptions the_options, RouteServices the_services);
 
@@ -63,6 +68,9 @@ struct Context {
   RateLimiter users_guesses{code_guesses_per_user, options.rate_limit_clients_max};
   RateLimiter clients_guesses{code_guesses_per_client, options.rate_limit_clients_max};
   RateLimiter guest_addresses{guest_addresses_per_seller, options.rate_limit_clients_max};
+  RateLimiter buyers_mails{mails_per_buyer, options.rate_limit_clients_max};
+  RateLimiter pictures{pictures_per_seller, options.rate_limit_clients_max};
+  RateLimiter guest_orders{options.sign_ups, options.rate_limit_clients_max};
   PaymentCounters payment_counters;
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.
@@ -166,6 +174,11 @@ void add_code_routes(Routes& routes);
 void add_box_office_routes(Routes& routes);
 void add_audience_routes(Routes& routes);
 void add_invoice_routes(Routes& routes);
+void add_guest_routes(Routes& routes);
+void add_gift_routes(Routes& routes);
+void add_support_routes(Routes& routes);
+void add_identity_routes(Routes& routes);
+void add_address_routes(Routes& routes);
 void add_event_routes(Routes& routes);
 void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);

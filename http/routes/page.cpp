@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
@@ -14,6 +15,7 @@
 #include "http/routes/page_head.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_head.hpp"
+#include "http/views/identity/shop_view.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/page_parts.hpp"
 #include "http/views/page_view.hpp"
@@ -107,6 +109,11 @@ const std::vector<std::string>& page_paths() {
       "/invoices",
       "/organisation",
       "/join",
+      "/gift",
+      "/auth/address",
+      "/imprint",
+      "/terms",
+      "/privacy",
   };
   return paths;
 }
@@ -128,6 +135,8 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
 
   auto asking_shows = first_shows(context, request);
   const auto shows = co_await std::move(asking_shows);
+  auto asking_brand = result_of(context.market.identity.brand(context.call_by({})));
+  const auto brand = co_await std::move(asking_brand);
 
   const auto scope = scope_of(context.history(), asked, "/api/tickets");
   const auto state = json_of([&](JsonWriter& json) {
@@ -146,6 +155,7 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
     }
     if (shows) json.key(shows->name).raw(shows->json);
     json.key("config").raw(config_json(context.options));
+    if (brand) json.key("shop").raw(shop_json(**brand, context.options, context.market.rules));
     json.field("serverTime", iso_time(context.market.now()));
     json.end_object();
   });

@@ -5,18 +5,19 @@
 #include <utility>
 
 #include "actors/market/domain/price_text.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "base/hex.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/shows/show_head.hpp"
+#include "http/views/identity/shop_view.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
 
-constexpr std::string_view shop = "Usher";
 constexpr std::string_view shop_title = "Tickets for sale";
 constexpr std::string_view shop_description = "Buy and sell tickets. What you see is for sale now.";
 constexpr std::string_view shop_picture = "/card.png";  // web/public
@@ -61,9 +62,13 @@ std::string meta(std::string_view kind, std::string_view name, std::string_view 
   return out.append(escaped_for_html(content)).append("\" />");
 }
 
-std::string head(const Context& context, const About& about, const Request& request) {
+std::string head(const Context& context, const std::string& shop, const About& about,
+                 const Request& request) {
   std::string out = "<title>";
-  out.append(escaped_for_html(about.title)).append(" \u00b7 ").append(shop).append("</title>");
+  out.append(escaped_for_html(about.title))
+      .append(" \u00b7 ")
+      .append(escaped_for_html(shop))
+      .append("</title>");
   out += meta("name", "description", about.description);
   out += meta("property", "og:site_name", shop);
   out += meta("property", "og:type", "website");
@@ -95,12 +100,15 @@ std::string origin_of(const Context& context, const Request& request) {
 }
 
 asio::awaitable<std::string> page_head(Context& context, const Request& request) {
+  auto asking_brand = result_of(context.market.identity.brand(context.call_by({})));
+  const auto brand = co_await std::move(asking_brand);
+  const std::string shop = shop_name(*brand.value());
   auto asking_show = show_head(context, request);
   const auto show = co_await std::move(asking_show);
   if (show) {
     About about_show{shortened(show->title), show->description};
     if (!show->picture.empty()) about_show.picture = show->picture;
-    co_return head(context, about_show, request) + show->script;
+    co_return head(context, shop, about_show, request) + show->script;
   }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {
@@ -116,7 +124,7 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
                             upper(std::string{currency.code}) + ". " + state_of(state);
     }
   }
-  co_return head(context, about, request);
+  co_return head(context, shop, about, request);
 }
 
 }  // namespace usher::http

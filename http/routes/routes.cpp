@@ -20,6 +20,7 @@
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
 #include "http/routes/partial_lists.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 
@@ -41,7 +42,8 @@ bool is_read(const Request& request) { return request.method == "GET" || request
 void add_common_headers(const Request& request, Response& response, const char* caching) {
   mark_as_data(response);
   response.header("Referrer-Policy", "no-referrer");
-  response.header("Cross-Origin-Resource-Policy", "same-origin");
+  if (!response.headers.find("Cross-Origin-Resource-Policy"))
+    response.header("Cross-Origin-Resource-Policy", "same-origin");
   if (request.secure) response.header("Strict-Transport-Security", "max-age=31536000");
   if (!response.headers.find("Cache-Control")) response.header("Cache-Control", caching);
 }
@@ -117,6 +119,7 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
     response = not_ready(*why);
   finish(request, context.history(), response);
   name_origin(context.options.origins, request, response);
+  translate_errors(request, response);
   render_errors(response, context.options.error_codes);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
   if (response.stream)
@@ -219,6 +222,11 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_box_office_routes(routes);
   add_audience_routes(routes);
   add_invoice_routes(routes);
+  add_guest_routes(routes);
+  add_gift_routes(routes);
+  add_support_routes(routes);
+  add_identity_routes(routes);
+  add_address_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);
   add_docs_routes(routes);

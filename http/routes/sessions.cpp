@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
+#include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
@@ -46,6 +48,45 @@ asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const
   co_return version;
 }
 
+bool bears(const Request& request, TokenKind kind) {
+  return has_kind(bearer_token(request).value_or(""), kind);
+}
+
+asio::awaitable<tl::expected<Session, Response>> guest_session(Context& context,
+                                                               const Request& request) {
+  const auto link =
+      read_signed_id(context.options.auth.key, TokenKind::guest, bearer_token(request).value());
+  if (!link) co_return tl::unexpected{not_authorized()};
+  auto reading = result_of(context.market.orders, &OrderService::get, link->id, context.deadline());
+  const auto order = co_await std::move(reading);
+  if (!order) co_return tl::unexpected{problem(order.error())};
+  const Order::State& state = *order->state;
+  if (!state.guest || state.guest->link_at != link->epoch)
+    co_return tl::unexpected{not_authorized()};
+  if (state.buyer != guest_of(link->id))
+    co_return tl::unexpected{error_response(
+        401, code::order_has_account, "This order was added to an account. Sign in to see it")};
+  co_return Session{state.buyer, std::nullopt, std::nullopt};
+}
+
+asio::awaitable<tl::expected<Session, Response>> visitor_session(Context& context,
+                                                                 const Request& request) {
+  const auto visitor =
+      read_signed_id(context.options.auth.key, TokenKind::visitor, bearer_token(request).value());
+  if (!visitor || context.market.now() >= visitor->epoch + visitor_token_ms)
+    co_return tl::unexpected{not_authorized()};
+  const UserId user{std::string{visitor_prefix} + visitor->id.hex()};
+  co_return Session{user, std::nullopt, std::nullopt};
+}
+
+asio::awaitable<tl::expected<Principal, Response>> guest_caller(Context& context,
+                                                                const Request& request) {
+  auto asking = guest_session(context, request);
+  const auto session = co_await std::move(asking);
+  if (!session) co_return tl::unexpected{session.error()};
+  co_return Principal{session->user};
+}
+
 }  // namespace
 
 std::vector<AccountKey> accounts_of(const Session& session) {
@@ -84,9 +125,28 @@ asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
   co_return **std::move(session);
 }
 
+asio::awaitable<tl::expected<Session, Response>> user_or_guest(Context& context,
+                                                               const Request& request) {
+  return bears(request, TokenKind::guest) ? guest_session(context, request)
+                                          : signed_in(context, request);
+}
+
+asio::awaitable<tl::expected<Session, Response>> user_or_visitor(Context& context,
+                                                                 const Request& request) {
+  return bears(request, TokenKind::visitor) ? visitor_session(context, request)
+                                            : signed_in(context, request);
+}
+
+asio::awaitable<tl::expected<Principal, Response>> any_caller(Context& context,
+                                                              const Request& request) {
+  return bears(request, TokenKind::guest) ? guest_caller(context, request)
+                                          : caller_or_operator(context, request);
+}
+
 bool has_signed_credentials(const Context& context, const Request& request) {
   const auto token = bearer_token(request);
-  return (token && was_issued_as_api_key(context.options.auth.key, *token)) ||
+  return is_operator(context.options.auth, request) ||
+         (token && was_issued_as_api_key(context.options.auth.key, *token)) ||
          session_of(context.options.auth, request, context.market.now()).has_value();
 }
 

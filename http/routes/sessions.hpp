@@ -21,7 +21,17 @@ namespace usher::http {
 [[nodiscard]] asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
                                                                          const Request& request);
 
-// Whether the shop has signed the request's session or API key. Either may have been revoked.
+// Like signed_in(), or the guest whose order's token is the bearer token. A guest owns that order
+// and nothing else.
+[[nodiscard]] asio::awaitable<tl::expected<Session, Response>> user_or_guest(
+    Context& context, const Request& request);
+// Like signed_in(), or a visitor's token.
+[[nodiscard]] asio::awaitable<tl::expected<Session, Response>> user_or_visitor(
+    Context& context, const Request& request);
+inline constexpr DurationMs visitor_token_ms = DurationMs{2} * 86'400'000;
+
+// Whether the shop has signed the request's session or API key, which may have been revoked, or it
+// is the operator's.
 [[nodiscard]] bool has_signed_credentials(const Context& context, const Request& request);
 
 // Like signed_in(), or an organisation's API key.
@@ -30,6 +40,10 @@ namespace usher::http {
 // The same, or the operator.
 [[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(
     Context& context, const Request& request);
+
+// The same, or a guest.
+[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> any_caller(Context& context,
+                                                                            const Request& request);
 
 // Ends the session and all others of its account. Who has none (its id was only ever signed for)
 // stays: there is nothing that could say so.

@@ -94,6 +94,7 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
   if (!pass.void_reason.empty()) json.field("voidReason", pass.void_reason);
   if (!pass.code.empty()) {
     json.field("received", ticket.sale()->transferred);
+    if (ticket.is_offered_as_gift()) json.field("offeredAsGift", true);
     if (ticket.is_being_resold()) json.field("beingResold", true);
     if (is_restricted_by(ticket, Ticket::Restriction::refund)) json.field("beingRefunded", true);
     if (is_restricted_by(ticket, Ticket::Restriction::dispute)) json.field("disputed", true);
@@ -126,6 +127,14 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
     json.field("admittedAt", iso_time(scan->at)).field("device", scan->device);
     json.field("scanId", scan->id.hex());
   }
+}
+
+void write_gift_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
+                       const Occasions& shows) {
+  json.begin_object().field("id", id.hex()).field("title", ticket.listing.title);
+  write_occasion(json, ticket.listing.show, shows);
+  write_ticket_seat(json, ticket);
+  json.end_object();
 }
 
 }  // namespace usher::http

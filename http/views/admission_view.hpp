@@ -18,4 +18,8 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
                        const TicketKeys::State& keys, const Occasions& shows);
 
+// For whoever has the link of a gift, and so without its price.
+void write_gift_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
+                       const Occasions& shows);
+
 }  // namespace usher::http

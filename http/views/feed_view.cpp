@@ -179,6 +179,9 @@ struct TellOrder : Teller {
   void operator()(const Order::MessageSent&) const {}
   void operator()(const Order::ContactSet&) const {}
   void operator()(const Order::ContactErased&) const {}
+  void operator()(const Order::GuestSet&) const {}
+  void operator()(const Order::Assigned&) const {}
+  void operator()(const Order::TermsAccepted&) const {}
   void operator()(const Order::DocumentIssued&) const {}
 };
 

@@ -113,6 +113,9 @@ struct WriteOrderEvent {
   void operator()(const Order::MessageSent&) const { json.field("event", "message_sent"); }
   void operator()(const Order::ContactSet&) const { json.field("event", "contact_set"); }
   void operator()(const Order::ContactErased&) const { json.field("event", "contact_erased"); }
+  void operator()(const Order::GuestSet&) const { json.field("event", "link_issued"); }
+  void operator()(const Order::Assigned&) const { json.field("event", "assigned"); }
+  void operator()(const Order::TermsAccepted&) const { json.field("event", "terms_accepted"); }
   void operator()(const Order::DocumentIssued&) const { json.field("event", "document_issued"); }
   void operator()(const Order::RecheckScheduled& e) const {
     with_payment("recheck_scheduled", e.payment);

@@ -4,13 +4,14 @@
 
 #include "base/ids.hpp"
 #include "base/text.hpp"
+#include "http/requests/auth.hpp"
 
 namespace usher::http {
 namespace page_parts {
 namespace {
 
 constexpr std::string_view mark_begin = "<!--for ";
-constexpr int languages_max = 16;  // that are looked at
+constexpr std::size_t languages_max = 16;  // that are looked at
 
 std::string mark_for(std::string_view name) {
   return std::string{mark_begin}.append(name).append("-->");
@@ -22,24 +23,11 @@ std::string_view take_until(std::string_view& text, char end) {
   return part;
 }
 
-std::string_view chosen_language(const Request& request) {
-  for (std::string_view cookies = request.headers.find("Cookie").value_or(""); !cookies.empty();) {
-    std::string_view cookie = trimmed(take_until(cookies, ';'), " ");
-    if (take_until(cookie, '=') == "usher_language") return cookie;
-  }
-  return {};
-}
-
-// Browsers list their languages by preference, so the weights need no reading.
 std::string language_mark(std::string_view html, const Request& request) {
-  std::string_view tag = chosen_language(request);
-  std::string_view accepted = request.headers.find("Accept-Language").value_or("");
-  for (int i = 0; i < languages_max; ++i, tag = take_until(accepted, ',')) {
-    tag = trimmed(tag.substr(0, tag.find(';')), " ");
-    if (tag.empty() || tag.starts_with('/')) continue;
+  for (const std::string_view tag : wanted_languages(request))
     for (const std::string_view name : {tag, tag.substr(0, tag.find('-'))})
-      if (html.find(mark_for(name)) != std::string_view::npos) return mark_for(name);
-  }
+      if (!name.starts_with('/') && html.find(mark_for(name)) != std::string_view::npos)
+        return mark_for(name);
   return mark_for("en");
 }
 
@@ -51,6 +39,20 @@ std::string page_mark(std::string_view path) {
 
 }  // namespace
 }  // namespace page_parts
+
+// Browsers list their languages by preference, so the weights need no reading.
+std::vector<std::string_view> wanted_languages(const Request& request) {
+  using namespace page_parts;
+  std::vector<std::string_view> tags = cookies(request, "usher_language");
+  tags.resize(std::min<std::size_t>(tags.size(), 1));
+  if (const auto stated = request.headers.find(language_header)) tags.insert(tags.begin(), *stated);
+  std::string_view accepted = request.headers.find("Accept-Language").value_or("");
+  while (!accepted.empty() && tags.size() < languages_max) {
+    const std::string_view tag = take_until(accepted, ',');
+    tags.push_back(trimmed(tag.substr(0, tag.find(';')), " "));
+  }
+  return tags;
+}
 
 std::string with_needed_parts(std::string_view html, const Request& request) {
   using namespace page_parts;

@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "http/front/message.hpp"
 
@@ -14,5 +15,10 @@ namespace usher::http {
 // The language is that of the cookie `usher_language`, or the first of Accept-Language that the
 // page has, or English. A wrong guess only delays the page, which then loads its own choice.
 [[nodiscard]] std::string with_needed_parts(std::string_view html, const Request& request);
+
+// A client that sends it also gets errors in that language.
+inline constexpr std::string_view language_header = "Usher-Language";
+// The preferred one first: that header, the page's cookie, and Accept-Language.
+[[nodiscard]] std::vector<std::string_view> wanted_languages(const Request& request);
 
 }  // namespace usher::http

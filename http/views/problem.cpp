@@ -170,6 +170,15 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::refund_too_large,
               "A part of this price was already refunded as an amount, and the rest of the payment "
               "is for resold tickets. Refund the remaining amount and void the tickets instead"};
+    case Rejection::account_required:
+      return {403, code::account_required,
+              "These tickets are only sold to accounts with a confirmed e-mail address"};
+    case Rejection::gift_not_open:
+      return {400, code::invalid_link,
+              "This gift was already accepted or withdrawn, or its tickets are no longer valid"};
+    case Rejection::address_not_changeable:
+      return {409, code::address_not_changeable,
+              "The address of this account cannot be changed. Contact the shop"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

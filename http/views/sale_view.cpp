@@ -156,6 +156,14 @@ void write_records(JsonWriter& json, const Order::State& order, const Currency& 
     json.key("contact").begin_object().field("name", contact->name).field("email", contact->email);
     json.field("address", contact->address).field("taxId", contact->tax_id).end_object();
   }
+  if (order.is_called_off) json.field("showCancelled", true);
+  if (order.guest) json.field("guest", order_of_guest(order.buyer).has_value());
+  if (const auto& terms = order.accepted_terms)
+    json.key("terms")
+        .begin_object()
+        .field("version", terms->file.hex())
+        .field("acceptedAt", iso_time(terms->at))
+        .end_object();
   if (awaits_document(order)) json.field("invoicePending", true);
   if (order.documents)
     json.key("invoices").array(*order.documents, [&](JsonWriter& out, const Document& each) {

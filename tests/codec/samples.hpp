@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/audience/contacts.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/sales/order.hpp"
@@ -140,6 +141,10 @@ inline Samples<Order> samples(const Order*) {
       {"order_contact_set", Order::ContactSet{sample_buyer, sample_seller, sample_contact}},
       {"order_contact_erased", Order::ContactErased{sample_buyer}},
       {"order_document_issued", Order::DocumentIssued{sample_buyer, sample_document}},
+      {"order_guest_set", Order::GuestSet{sample_buyer, {"de", {"network-1"}, sample_time}}},
+      {"order_assigned", Order::Assigned{sample_buyer}},
+      {"order_terms_accepted",
+       Order::TermsAccepted{sample_buyer, {ShopFileId::mint(1'000, 2, 3), sample_time}}},
   };
 }
 
@@ -151,7 +156,9 @@ inline Samples<Account> samples(const Account*) {
       {"account_updated", Account::Updated{Account::Change::set_password, "new", sample_time}},
       {"account_details_set", Account::DetailsSet{"zoë@example.com", "Zoë@example.com", "hash"}},
       {"account_details_erased", Account::DetailsErased{sample_time}},
-      {"account_closing_finished", Account::ClosingFinished{sample_time}}};
+      {"account_closing_finished", Account::ClosingFinished{sample_time}},
+      {"account_language_set", Account::LanguageSet{"de"}},
+      {"account_alias_added", Account::AliasAdded{sample_buyer}}};
 }
 
 inline Samples<Seller> samples(const Seller*) {
@@ -303,6 +310,10 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
       {"ticket_suspend", Ticket::Suspend{}},
       {"ticket_follow_show", Ticket::FollowShow{"Fête", sample_time, 110, true, false}},
       {"ticket_restrict", Ticket::Restrict{Ticket::Restriction::dispute}},
+      {"ticket_offer_gift", Ticket::OfferGift{{sample_buyer}, GiftId::mint(1'000, 2, 3)}},
+      {"ticket_accept_gift",
+       Ticket::AcceptGift{GiftId::mint(1'000, 2, 3), sample_buyer, CodeId::mint(4'000, 5, 6)}},
+      {"ticket_assign", Ticket::Assign{sample_buyer}},
       {"ticket_reinstate", Ticket::Reinstate{sample_buyer, sample_time, sample_deadline}},
       {"ticket_undo_resale", Ticket::UndoResale{sample_buyer, true, Ticket::Restriction::refund}},
       {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
@@ -367,17 +378,24 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_send_message", Order::SendMessage{{2, {"c"}}}},
       {"order_set_contact", Order::SetContact{sample_contact}},
       {"order_note_document", Order::NoteDocument{sample_document}},
+      {"order_set_guest", Order::SetGuest{{"de", {"network-1"}, sample_time}}},
+      {"order_assign", Order::Assign{sample_buyer}},
+      {"order_accept_terms", Order::AcceptTerms{sample_buyer, ShopFileId::mint(1'000, 2, 3)}},
   };
 }
 
 inline CommandSamples<Account> command_samples(const Account*) {
-  return {{"account_sign_up",
-           Account::SignUp{sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA"}},
-          {"account_sign_out", Account::SignOut{sample_seller, 300}},
-          {"account_update",
-           Account::Update{sample_seller, Account::Change::set_password, "old", "new"}},
-          {"account_finish_closing", Account::FinishClosing{true}},
-          {"account_remind", Account::Remind{}}};
+  return {
+      {"account_sign_up",
+       Account::SignUp{sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA"}},
+      {"account_sign_out", Account::SignOut{sample_seller, 300}},
+      {"account_update",
+       Account::Update{sample_seller, Account::Change::set_password, "old", "new"}},
+      {"account_finish_closing", Account::FinishClosing{true}},
+      {"account_set_language", Account::SetLanguage{"de"}},
+      {"account_add_alias", Account::AddAlias{sample_buyer}},
+      {"account_change_address", Account::ChangeAddress{sample_buyer, "a@b.c", "A@b.c", "hash"}},
+      {"account_remind", Account::Remind{}}};
 }
 
 inline CommandSamples<Seller> command_samples(const Seller*) {

@@ -25,15 +25,18 @@ class Mail:
     text: str
     pdf: bytes
     headers: dict[str, str]
+    html: str
 
 
 def parse(raw: bytes, recipient: str = "") -> Mail:
     parse_bytes: Any = email.message_from_bytes
     message = parse_bytes(raw, policy=email.policy.strict)
     pdf = b"".join(part.get_content() for part in message.iter_attachments())
+    html = message.get_body(("html",))
     return Mail(recipient or str(message["To"]), str(message["Subject"]),
-                message.get_body().get_content(), pdf,
-                {name: str(value) for name, value in message.items()})
+                message.get_body(("plain",)).get_content(), pdf,
+                {name: str(value) for name, value in message.items()},
+                html.get_content() if html else "")
 
 
 class MailServer:

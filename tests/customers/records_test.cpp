@@ -1,6 +1,7 @@
 // The bytes of mail, audit entries and waiting room visits never change.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
+#include "actors/market/domain/accounts/identity.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "tests/support/golden.hpp"
@@ -26,6 +27,18 @@ TEST_CASE("records and commands are written and read as their golden files say")
   check_golden_command<Mail>(folder, "mail_finish", Mail::Finish{}, read, same);
   check_golden_command<Mail>(folder, "mail_resend", Mail::Resend{}, read, same);
   check_golden_event<Mail>(folder, "mail_requeued", Mail::Requeued{7}, read, same);
+  check_golden_command<Mail>(folder, "mail_queue", Mail::Queue{request, "a@b.c"}, read, same);
+  check_golden_event<Mail>(folder, "mail_address_set", Mail::AddressSet{"a@b.c"}, read, same);
+  check_golden_event<Mail>(folder, "mail_address_erased", Mail::AddressErased{7}, read, same);
+
+  const ShopIdentity::State identity{
+      {.name = "Hall", .colour = "#010203", .email = "a@b.c", .phone = "1"},
+      {{ShopPart::terms, ShopFileId::mint(1'000, 2, 3)}}};
+  check_golden_event<ShopIdentity>(folder, "identity_changed", ShopIdentity::Changed{identity},
+                                   read, same);
+  check_golden_state<ShopIdentity>(folder, "identity", identity, read, same);
+  check_golden_event<ShopFile>(folder, "shop_file_stored",
+                               ShopFile::Stored{{"No refunds", ShopPart::terms}}, read, same);
 
   const AuditEntry::State entry{AuditAction::block, "ann", "fraud", "::1", 7};
   check_golden_event<AuditEntry>(folder, "audit_recorded", AuditEntry::Recorded{entry}, read, same);

@@ -64,6 +64,11 @@ class Roles(SharedShop):
     def sale(self):
         return self.ben.book(self.show)[0]
 
+    def voided(self):
+        order = self.sale()["orderId"]
+        self.owner.does("POST", f"orders/{order}/void", reason="Fraud")
+        return order
+
     def requests(self):
         """By operation: who may, and a function that gives the method, the path and the body."""
         owner, show, draft = self.owner, f"shows/{self.show}", f"shows/{self.draft}"
@@ -104,6 +109,10 @@ class Roles(SharedShop):
                                               None)),
             "voidTickets": (MANAGE, lambda: ("POST", f"orders/{self.sale()['orderId']}/void",
                                              {"reason": "Fraud"})),
+            "relistTickets": (MANAGE, lambda: ("POST", f"orders/{self.voided()}/relist", None)),
+            "listOrderMail": (SALES, lambda: ("GET", f"orders/{self.sale()['orderId']}/mail", None)),
+            "resendTickets": (COUNTER, lambda: ("POST", f"orders/{self.sale()['orderId']}/mail",
+                                                None)),
             "listSales": (SALES, fixed("GET", "seller/sales")),
             "getSellerTotals": (MANAGE, fixed("GET", "seller/totals")),
             "getSellerBalance": (MANAGE, fixed("GET", "seller/balance")),
@@ -172,6 +181,7 @@ class Roles(SharedShop):
             "moveBuyer": (COUNTER, fixed("POST", f"orders/{seated['orderId']}/move",
                                          {"moves": [{"from": old, "to": new}]})),
             "setOrderContact": (COUNTER, fixed("PUT", f"{cash}/contact", {"name": "Kim"})),
+            "correctAddress": (COUNTER, fixed("POST", f"{cash}/address", {"email": "k@example.com"})),
             "eraseOrderContact": (COUNTER, fixed("DELETE", f"{cash}/contact")),
             "getInvoiceDetails": (SALES, fixed("GET", "seller/invoice-details")),
             "setInvoiceDetails": (MANAGE, fixed("PUT", "seller/invoice-details", details)),

@@ -32,8 +32,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain handbacks ledger mail money permission order* position purchase
-                 billing pricing production rejection seat_marks show show_merge ticket* voucher)
-  fuzzed_sources(actors/market *codec currency_scale local_time mime plan_layout
+                 billing colour pricing production rejection seat_marks show show_merge ticket* voucher)
+  fuzzed_sources(actors/market *codec catalogue currency_scale local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
   fuzzed_sources(actors/market archive_format dispatcher https_call position public_address webhook)
@@ -46,6 +46,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
                  problem sale_view)
+  target_sources(usher_fuzzed PRIVATE ${PROJECT_BINARY_DIR}/catalogues.cpp)
   target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)

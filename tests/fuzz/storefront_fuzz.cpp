@@ -1,9 +1,13 @@
 // Any text: as a description it gives only harmless elements, and as a request's path and headers
-// it selects exactly one language of the page.
+// it selects exactly one language of the page. It passes for no token and no incomplete form.
 #include <cstdint>
 #include <cstdlib>
 #include <string>
 
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/domain/colour.hpp"
+#include "actors/market/language/catalogue.hpp"
+#include "http/requests/office_forms.hpp"
 #include "http/requests/shows/picture_import.hpp"
 #include "http/views/page_parts.hpp"
 #include "http/views/shows/description_html.hpp"
@@ -33,12 +37,27 @@ void check_page(const std::string& text) {
   if (page != "<!--for de-->D\n." && page != "<!--for en-->E\n.") std::abort();
 }
 
+void check_forms(const std::string& text) {
+  using namespace usher;
+  if (const auto guest = http::read_guest(text); guest && guest->email.empty()) std::abort();
+  if (const auto gift = http::read_gift(text); gift && gift->tickets.empty()) std::abort();
+  if (const auto shop = http::read_shop_details(text);
+      shop && !shop->colour.empty() && !Colour::parse(shop->colour))
+    std::abort();
+  if (const auto colour = Colour::parse(text); colour && !Colour::parse(colour->on_dark().text()))
+    std::abort();
+  if (read_signed_id("key", TokenKind::guest, "ug_" + text)) std::abort();
+  if (const auto german = catalogue_of("de")->translated(text); german && german->empty())
+    std::abort();
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text{reinterpret_cast<const char*>(data), size};
   check_description(text);
   check_page(text);
+  check_forms(text);
   if (usher::http::check_picture(text) && size < 3) std::abort();
   return 0;
 }

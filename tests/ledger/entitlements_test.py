@@ -52,6 +52,48 @@ class WithPayouts:
         self.assertEqual(self.result_of(friend), 0)
         self.assert_holder(first, friend)
 
+    def test_a_seat_that_was_charged_back_can_be_sold_again(self):
+        before = self.available(self.show)
+        [ticket] = self.book(self.ann, card="laterDispute")
+        relist = f"orders/{ticket['orderId']}/relist"
+        self.assertEqual(self.seller.tries("POST", relist), "409 not_relistable")
+        self.charge_back(ticket)
+        self.assertEqual(self.ann.tries("POST", relist), "401 not_authorized")
+        for _ in range(2):
+            self.assertEqual(self.seller.does("POST", relist)["items"][0]["status"], "relisted")
+        self.settles_at(lambda: self.available(self.show), before)
+        self.assertEqual(self.book(self.ben)[0]["id"], ticket["id"])
+        self.assertEqual(self.seller.scan(ticket), "410 code_replaced")
+        self.assert_results(0, -100, 95, 5)
+
+    def test_a_voided_listing_can_be_sold_again_and_still_be_refunded(self):
+        ticket = self.buy_listing(self.ann)
+        self.seller.does("POST", f"orders/{ticket['orderId']}/void", reason="a tout")
+        self.seller.does("POST", f"orders/{ticket['orderId']}/relist")
+        self.settles_at(lambda: self.ben.sees_for_sale(ticket["id"]), True)
+        [second] = self.pay(self.ben, self.ben.reserve(ticket["id"]))
+        self.seller.refund(ticket)
+        self.assert_results(0, -100, 95, 5)
+        self.assert_holder(second, self.ben)
+
+    def test_a_used_ticket_and_a_resellers_do_not_go_back_on_sale(self):
+        [used] = self.book(self.ann)
+        self.seller.scan(used)
+        for ticket in (used, self.resale()[1]):
+            self.operator.does("POST", f"orders/{ticket['orderId']}/void", reason="a tout")
+            self.assertEqual(self.operator.tries("POST", f"orders/{ticket['orderId']}/relist"),
+                             "409 not_relistable")
+
+    def test_no_order_of_a_sellers_refunds_returns_the_price_of_a_resold_ticket(self):
+        resold, kept = self.book(self.ann, 2)
+        self.resell(resold, self.ann, self.ben, 60)
+        refunds = f"orders/{kept['orderId']}/refunds"
+        self.seller.does("POST", refunds, amount=30)
+        for body in ({"ticketIds": [kept["id"]]}, {}, {"amount": 71}):
+            self.assertEqual(self.seller.tries("POST", refunds, **body), "400 refund_too_large")
+        self.seller.does("POST", refunds, amount=70)
+        self.assert_results(-43, -60, 95, 8)
+
     def test_a_resale_that_is_voided_and_then_refunded_returns_the_ticket(self):
         first, second = self.resale()
         self.operator.does("POST", f"orders/{second['orderId']}/void", reason="a tout")

@@ -17,10 +17,12 @@ CLUSTER = ("addNode removeNode drainNode undrainNode replaceNode setReplicas bal
 # These accept a key, but do not record it.
 UNRECORDED = {
     "It names the wanted state, and must work while a key's shard has no quorum.": CLUSTER,
-    "It only starts or ends sessions.": "signIn signOut",
+    "It only starts or ends sessions.": "signIn signOut createVisitor",
+    "Its link works once, and a repeat only signs in.": "changeAddress",
     "It is a read, and a POST only to keep an address out of logs.":
-        "lookUp lookUpTickets searchOrders",
-    "It is a read, and a POST only to keep a token out of logs.": "lookUpInvitation tryCode",
+        "lookUp lookUpTickets searchOrders searchAllOrders",
+    "It is a read, and a POST only to keep a token out of logs.":
+        "lookUpInvitation tryCode previewGift",
     "It is a read, and a POST only because its text is long.": "previewMessage",
     "An invitation works once, and changes nothing for a member.": "acceptInvitation",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
@@ -35,7 +37,10 @@ UNVERSIONED = {
         "signUp createTicket createShow createOrder createPayment createRefund checkIn "
         "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
         "startOnboarding createDashboardLink startReconciliation createOrganisation inviteMember "
-        "createApiKey createProduction copyShow createCode sellAtBoxOffice sendMessage",
+        "createApiKey createProduction copyShow createCode sellAtBoxOffice sendMessage "
+        "createVisitor createGuestOrder createGift resendTickets",
+    "It is an action on a gift or on the shop's identity, which show no version.":
+        "acceptGift setShop setLegalPage setLogo removeLogo",
     "It is an action on an organisation or a production, which show no version.":
         "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
         "unblockOrganisation addDates publishProduction stopProduction cancelProduction "
@@ -45,11 +50,14 @@ UNVERSIONED = {
         "setProductionSeatKind",
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
-        "confirmAddress blockAccount unblockAccount closeAccountAsOperator",
-    "It is a read.": "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage",
+        "confirmAddress blockAccount unblockAccount closeAccountAsOperator "
+        "requestAddressChange changeAddress setLanguage",
+    "It is a read.":
+        "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage previewGift "
+        "searchAllOrders",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts moveBuyer setOrderContact "
-        "eraseOrderContact",
+        "eraseOrderContact relistTickets claimOrder correctAddress",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
     "It is an action on a subscription or a mail, which show no version.":
         "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "
@@ -63,7 +71,7 @@ UNVERSIONED = {
 CREATING = ("signUp createTicket createShow createOrder createPayment createRefund checkIn "
             "replaceTicketCode transferTicket createStaffLink createServiceToken rotateSecret "
             "rotateTicketKey createOrganisation inviteMember createApiKey createProduction "
-            "copyShow createCode sellAtBoxOffice sendMessage").split()
+            "copyShow createCode sellAtBoxOffice sendMessage createGuestOrder createGift").split()
 
 # They change by themselves between a request and its repeat.
 VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}

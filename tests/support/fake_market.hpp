@@ -466,6 +466,7 @@ class FakeMarket final : public IdSource,
                  real_.vouchers,
                  real_.invoices,
                  real_.audience,
+                 real_.identity,
                  real_.rules};
 };
 

@@ -49,6 +49,7 @@ void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, co
   constexpr DurationMs confirmation_link_ms = 7 * 86'400'000;
   // So whoever uses up an address's requests still leaves its owner a valid link.
   constexpr DurationMs reset_link_ms = Account::links_window_ms;
+  if (after.alias_of) return;
   MailBatch mail{context, out};
   for (const Account::Event& event : events) {
     const auto is = [updated = std::get_if<Account::Updated>(&event)](Account::Change change) {

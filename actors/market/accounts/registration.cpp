@@ -11,6 +11,35 @@ namespace {
 // Each attempt fails only because another sign-up in the same slot has succeeded.
 constexpr int attempts_max = 16;
 
+Task<std::monostate> close_alias(Invocation call, UserId alias) {
+  const Account::Command close = Account::Update{alias, Account::Change::close};
+  const auto closed = co_await task_of(call.market.accounts, &AccountService::ask, alias, close,
+                                       call.ask_options());
+  if (!closed && !is(closed.error(), Rejection::not_found))
+    co_return tl::unexpected{closed.error()};
+  co_return std::monostate{};
+}
+
+// The holder stays the alias while its account can still take the address.
+Task<AddressHolder> follow_alias(Invocation call, AddressHolder holder) {
+  const Account::State alias = holder.account->state;
+  const auto owner = co_await task_of(call.market.accounts, &AccountService::get, *alias.alias_of,
+                                      call.deadline());
+  if (!owner && !is(owner.error(), Rejection::not_found)) co_return tl::unexpected{owner.error()};
+  if (owner && !owner->state->closed) {
+    const Account::State& account = *owner->state;
+    if (account.address == alias.address)
+      holder.account = AccountRow{account.user, owner->version, account};
+    if (account.address == alias.address ||
+        (account.aliases && account.aliases->back() == alias.user))
+      co_return holder;
+  }
+  const auto closed = co_await close_alias(call, alias.user);
+  if (!closed) co_return tl::unexpected{closed.error()};
+  holder.account.reset();
+  co_return holder;
+}
+
 Task<AddressHolder> holder_of(Invocation call, Email address) {
   AccountService& accounts = call.market.accounts;
   const AccountKey name{address};
@@ -19,7 +48,9 @@ Task<AddressHolder> holder_of(Invocation call, Email address) {
   AddressHolder holder;
   if (old && !old->state->closed) holder.account = AccountRow{name, old->version, *old->state};
   if (holder.account || !all_nodes_read_release_0_4()) co_return holder;
-  co_return co_await task_of(accounts, &AccountService::holder_of, address);
+  auto found = co_await task_of(accounts, &AccountService::holder_of, address);
+  if (!found || !found->account || !found->account->state.alias_of) co_return found;
+  co_return co_await follow_alias(call, *std::move(found));
 }
 
 // Nodes learn of cluster version 13 at different times, so one may name an account by its address
@@ -61,13 +92,16 @@ Task<Seen<Account>> open_by_id(Invocation call, Email address, Account::SignUp s
 Task<AccountRow> find_account(Invocation call, Email address) {
   auto holder = co_await registration::holder_of(call, address);
   if (!holder) co_return tl::unexpected{holder.error()};
-  if (!holder->account) co_return rejected_as(Rejection::not_found);
+  if (!holder->account || holder->account->state.alias_of)
+    co_return rejected_as(Rejection::not_found);
   co_return *std::move(holder->account);
 }
 
 Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp sign_up) {
-  if (!all_nodes_read_release_0_4())
+  if (!all_nodes_read_release_0_4()) {
+    sign_up.language.reset();
     co_return co_await registration::open_by_address(call, address, sign_up);
+  }
   for (int attempt = 0; attempt < registration::attempts_max; ++attempt) {
     const auto holder = co_await registration::holder_of(call, address);
     if (!holder) co_return tl::unexpected{holder.error()};
@@ -77,6 +111,39 @@ Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp
     if (opened || !is(opened.error(), Rejection::already_exists)) co_return opened;
   }
   co_return failed_with(Failure::unavailable);
+}
+
+Task<Seen<Account>> change_address(Invocation call, AccountRow account, Email address,
+                                   std::string email) {
+  AccountService& accounts = call.market.accounts;
+  const auto other = co_await find_account(call, address);
+  if (other) co_return rejected_as(Rejection::email_in_use);
+  if (!is(other.error(), Rejection::not_found)) co_return tl::unexpected{other.error()};
+  const UserId alias{call.market.ids.new_order_id(slot_of_text(address.text)).hex()};
+  const Account::Command add = Account::AddAlias{alias};
+  auto step = co_await task_of(accounts, &AccountService::ask, account.id, add, call.ask_options());
+  if (!step) co_return step;
+  Account::SignUp claim{alias, {}, {}};
+  claim.alias_of = account.state.user;
+  step = co_await open_account(call, address, claim);
+  if (!step) co_return step;
+  const Account::Command change =
+      Account::ChangeAddress{alias, address.text, email, account.state.password_hash};
+  step = co_await task_of(accounts, &AccountService::ask, account.id, change, call.ask_options());
+  // An alias that stays open is closed by the next look at its address, or with the account.
+  if (step) static_cast<void>(co_await close_aliases(call, account.state));
+  if (!step && std::holds_alternative<Rejection>(step.error().why))
+    static_cast<void>(co_await registration::close_alias(call, alias));
+  co_return step;
+}
+
+Task<std::monostate> close_aliases(Invocation call, Account::State account) {
+  const auto aliases = account.aliases.value_or(std::vector<UserId>{});
+  for (const UserId& alias : aliases) {
+    auto closed = co_await registration::close_alias(call, alias);
+    if (!closed) co_return closed;
+  }
+  co_return std::monostate{};
 }
 
 std::vector<AccountKey> keys_of(const UserId& user, const std::vector<Email>& names) {

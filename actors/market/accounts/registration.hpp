@@ -16,4 +16,9 @@ Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp
 // The keys that a user's account may have, the most likely first.
 [[nodiscard]] std::vector<AccountKey> keys_of(const UserId& user, const std::vector<Email>& names);
 
+// The caller has proof that the user reads the new address's mail. It ends all sessions.
+Task<Seen<Account>> change_address(Invocation call, AccountRow account, Email address,
+                                   std::string email);
+Task<std::monostate> close_aliases(Invocation call, Account::State account);
+
 }  // namespace usher

@@ -2,6 +2,8 @@
 
 #include <openssl/crypto.h>
 
+#include <charconv>
+
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "base/hex.hpp"
@@ -11,6 +13,13 @@ namespace {
 
 std::string purpose_key(std::string_view key, std::string_view purpose) {
   return to_hex(hmac_of(key_for_signing(key), "usher token " + std::string{purpose}));
+}
+
+std::string token_prefix(TokenKind kind) { return {'u', static_cast<char>(kind), '_'}; }
+
+bool is_same_token(std::string_view token, std::string_view expected) {
+  return token.size() == expected.size() &&
+         CRYPTO_memcmp(token.data(), expected.data(), token.size()) == 0;
 }
 
 template <class... Fields>
@@ -36,21 +45,29 @@ bool unseal_fields(const std::string& key, std::string_view token, TimeMs now, F
 
 AccountLink link_for(const Account::State& account) {
   constexpr std::size_t mark_bytes = 12;
-  return {account.user, hmac_of("password mark", account.password_hash).substr(0, mark_bytes)};
+  std::string secret = account.password_hash;
+  if (account.address_changed_at) secret += std::to_string(*account.address_changed_at);
+  return {account.user, hmac_of("password mark", secret).substr(0, mark_bytes)};
 }
 
 std::string link_token(std::string_view key, MailKind purpose, const AccountLink& link,
                        TimeMs until) {
+  if (purpose == MailKind::change_address)
+    return seal_fields(purpose_key(key, name_of(purpose)), until, link.user.text,
+                       link.password_mark, link.new_address);
   return seal_fields(purpose_key(key, name_of(purpose)), until, link.user.text, link.password_mark);
 }
 
 std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpose,
                                            std::string_view token, TimeMs now) {
   AccountLink link;
-  if (!unseal_fields(purpose_key(key, name_of(purpose)), token, now, link.user.text,
-                     link.password_mark))
-    return std::nullopt;
-  return link;
+  const auto unseal_link = [&](auto&... more) {
+    return unseal_fields(purpose_key(key, name_of(purpose)), token, now, link.user.text,
+                         link.password_mark, more...);
+  };
+  const bool is_read =
+      purpose == MailKind::change_address ? unseal_link(link.new_address) : unseal_link();
+  return is_read ? std::optional{link} : std::nullopt;
 }
 
 std::string invitation_token(std::string_view key, const InvitationLink& link) {
@@ -64,11 +81,28 @@ std::optional<InvitationLink> read_invitation_token(std::string_view key, std::s
   if (token.size() < 2 * id_digits) return std::nullopt;
   InvitationLink link{{std::string{token.substr(0, id_digits)}},
                       std::string{token.substr(id_digits, id_digits)}};
-  const std::string expected = invitation_token(key, link);
-  if (token.size() != expected.size() ||
-      CRYPTO_memcmp(token.data(), expected.data(), token.size()) != 0)
-    return std::nullopt;
+  if (!is_same_token(token, invitation_token(key, link))) return std::nullopt;
   return link;
+}
+
+std::string signed_id(std::string_view key, TokenKind kind, const OrderId& id, TimeMs epoch) {
+  constexpr std::size_t signature_bytes = 16;
+  const std::string text = token_prefix(kind) + id.hex() + std::to_string(epoch) + '_';
+  return text + to_hex(hmac_of(purpose_key(key, "signed id"), text).substr(0, signature_bytes));
+}
+
+bool has_kind(std::string_view token, TokenKind kind) {
+  return token.starts_with(token_prefix(kind));
+}
+
+std::optional<SignedId> read_signed_id(std::string_view key, TokenKind kind,
+                                       std::string_view token) {
+  const std::size_t id_at = token_prefix(kind).size(), epoch_at = id_at + 2 * OrderId::size;
+  if (token.size() < epoch_at) return std::nullopt;
+  SignedId read{OrderId::parse(token.substr(id_at, epoch_at - id_at)).value_or(OrderId{})};
+  std::from_chars(token.data() + epoch_at, token.data() + token.size(), read.epoch);
+  if (!is_same_token(token, signed_id(key, kind, read.id, read.epoch))) return std::nullopt;
+  return read;
 }
 
 std::uint64_t visitor_id(std::string_view key, const RoomId& room, const UserId& user) {

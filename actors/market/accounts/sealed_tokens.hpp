@@ -17,7 +17,8 @@ inline constexpr std::size_t sealed_token_bytes_max = 2'048;
 
 struct AccountLink {
   UserId user;
-  std::string password_mark;  // makes a reset link single-use
+  std::string password_mark;     // makes a reset link single-use
+  std::string new_address = {};  // only for a change of address
   bool operator==(const AccountLink&) const = default;
 };
 [[nodiscard]] AccountLink link_for(const Account::State& account);
@@ -37,6 +38,18 @@ struct InvitationLink {
 [[nodiscard]] std::string invitation_token(std::string_view key, const InvitationLink& link);
 [[nodiscard]] std::optional<InvitationLink> read_invitation_token(std::string_view key,
                                                                   std::string_view token);
+
+// An id and a time with a signature. The reader decides by that time whether it still counts.
+enum class TokenKind : char { guest = 'g', visitor = 'v', gift = 'f' };
+[[nodiscard]] std::string signed_id(std::string_view key, TokenKind kind, const OrderId& id,
+                                    TimeMs epoch = 0);
+struct SignedId {
+  OrderId id;  // all ids have this form
+  TimeMs epoch = 0;
+};
+[[nodiscard]] bool has_kind(std::string_view token, TokenKind kind);
+[[nodiscard]] std::optional<SignedId> read_signed_id(std::string_view key, TokenKind kind,
+                                                     std::string_view token);
 
 // WaitingRoom::Visit::visitor. A place token is bound to it, and so to one show and one user.
 [[nodiscard]] std::uint64_t visitor_id(std::string_view key, const RoomId& room,

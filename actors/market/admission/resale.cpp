@@ -1,6 +1,7 @@
 #include "actors/market/admission/resale.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -27,6 +28,9 @@ Task<Ticket::OfferResale> if_refundable(Invocation call, Pass pass, Ticket::Offe
 }  // namespace
 
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout) {
+  if (order_of_guest(call.user()))
+    co_return rejected_as(Rejection::account_required,
+                          "Add the order to an account to resell a ticket");
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
   if (!pass.ticket.listing.show) co_return co_await if_refundable(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);

@@ -65,8 +65,7 @@ struct FoundOrders {
       if (!scan.covers(shard)) continue;
       const auto order = stored_aggregate<Order>(node.runtime.journal, shard, *each);
       if (!order || !order->state) return failed_with(Failure::unavailable);
-      if (!order->state->show || order->state->show->seller != seller) continue;
-      if (show && order->state->show->id != show) continue;
+      if (!is_searched(*order->state, seller, show)) continue;
       page.rows.push_back({*each, order->version, *order->state});
       scan.add_entry(raw_key(*each));
     }

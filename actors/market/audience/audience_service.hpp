@@ -32,6 +32,13 @@ struct CounterMovement {
   Money amount;
 };
 
+// Whether a search may find the order. The operator searches without a seller, and finds all.
+[[nodiscard]] inline bool is_searched(const Order::State& order, const UserId& seller,
+                                      std::optional<ShowId> show) {
+  return (seller.text.empty() || (order.show && order.show->seller == seller)) &&
+         (!show || order.show_id() == show);
+}
+
 class AudienceService {
  public:
   static constexpr std::size_t found_max = 50;

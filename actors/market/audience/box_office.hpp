@@ -13,8 +13,4 @@ namespace usher {
 // For any paid order of the seller's shows. See Allocator::Move.
 Task<Seen<Order>> move_buyer(Invocation call, OrderId id, std::vector<WantedMove> moves);
 
-// For the buyer, for the box office that sold the order, and to erase it, for the operator. The
-// tickets get new codes first if they were mailed to another address.
-Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact);
-
 }  // namespace usher

@@ -18,6 +18,7 @@ namespace order_search {
 namespace {
 
 constexpr std::size_t rows_per_page = 2'000;
+constexpr DurationMs running_ms_max = DurationMs{31} * 86'400'000;  // since a show began
 
 using Ids = std::set<OrderId>;
 // Returns whether to go on.
@@ -52,7 +53,7 @@ Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
     const auto page = co_await task_of(call.market.orders, &OrderService::orders_of, user, wanted);
     if (!page) co_return tl::unexpected{page.error()};
     for (const OrderRow& row : page->rows)
-      if (row.state.show && row.state.show->seller == seller) ids.insert(row.id);
+      if (is_searched(row.state, seller, {})) ids.insert(row.id);
     wanted.after = page->next;
   } while (wanted.after);
   const TicketSelection gifts{TicketSelection::Kind::received_by, user};
@@ -60,7 +61,8 @@ Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
       co_await task_of(call.market.admission, &AdmissionService::tickets, gifts, wanted);
   if (!received) co_return tl::unexpected{received.error()};
   for (const TicketRow& row : received->rows)
-    if (row.state.sale() && row.state.listing.owner == seller) ids.insert(row.state.sale()->order);
+    if (row.state.sale() && (seller.text.empty() || row.state.listing.owner == seller))
+      ids.insert(row.state.sale()->order);
   co_return ids;
 }
 
@@ -81,7 +83,13 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
   std::multimap<TimeMs, ShowId> by_start;
   PageRequest wanted{rows_per_page, {}, seller.text};
   do {
-    const auto page = co_await task_of(call.market.shows, &ShowService::shows_of, seller, wanted);
+    ShowSearch recent;
+    recent.from = call.market.now() - running_ms_max;
+    recent.page = wanted;
+    auto listing = seller.text.empty()
+                       ? task_of(call.market.shows, &ShowService::search, recent)
+                       : task_of(call.market.shows, &ShowService::shows_of, seller, wanted);
+    const auto page = co_await listing;
     if (!page) co_return tl::unexpected{page.error()};
     for (const ShowRow& row : page->rows)
       if (row.state.was_published && call.market.now() < row.state.details.occasion().end())
@@ -131,6 +139,25 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
   co_return ids;
 }
 
+// "A 7", or as printed in any language: "Stalls, Row A, Seat 7". A section that is named counts.
+Task<Ids> by_seat(Invocation call, ShowId show, std::string text) {
+  std::ranges::replace(text, ',', ' ');
+  const std::string wanted = ' ' + folded(text);
+  Ids anywhere, in_section;
+  const TicketVisit look = [&](const TicketRow& row) {
+    const Ticket::Seat& seat = row.state.seat;
+    const auto is_named = [&](const std::string& label) {
+      return label.empty() || wanted.find(' ' + folded(label) + ' ') != std::string::npos;
+    };
+    if (row.state.sale() && wanted.ends_with(' ' + folded(seat.number)) && is_named(seat.row))
+      (is_named(seat.section) ? in_section : anywhere).insert(row.state.sale()->order);
+    return true;
+  };
+  const auto read = co_await each_ticket(call, show, look);
+  if (has_failed(read)) co_return tl::unexpected{read.error()};
+  co_return in_section.empty() ? anywhere : in_section;
+}
+
 Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
                           std::optional<ShowId> show, bool is_unknown) {
   if (const auto code = TicketCode::parse(text)) co_return co_await by_ticket(call, code->ticket);
@@ -141,6 +168,9 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   }
   if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
   const std::string reference = door_reference_in(text, is_unknown);
+  if (show && is_unknown && text.find(' ') != std::string::npos &&
+      text.find_first_of("0123456789") != std::string::npos)
+    co_return co_await by_seat(call, *show, text);
   if (!reference.empty()) co_return co_await by_door_reference(call, seller, reference, show);
   co_return Ids{};
 }
@@ -162,8 +192,7 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
     const auto order =
         co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
     if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
-    if (!order || !order->state->show || order->state->show->seller != seller) continue;
-    if (show && order->state->show->id != show) continue;
+    if (!order || !is_searched(*order->state, seller, show)) continue;
     rows.push_back({*id, order->version, *order->state});
     ++added;
   }

@@ -142,6 +142,8 @@ extern template struct Compiled<AuditEntry>;
 extern template struct Compiled<Delivery>;
 extern template struct Compiled<DoorStaff>;
 extern template struct Compiled<Invoicer>;
+extern template struct Compiled<ShopIdentity>;
+extern template struct Compiled<ShopFile>;
 extern template struct Compiled<Mail>;
 extern template struct Compiled<Order>;
 extern template struct Compiled<Organisation>;

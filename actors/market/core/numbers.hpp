@@ -109,6 +109,15 @@ enum class RecordType : std::uint16_t {
   organisation_key_added = 228,
   organisation_key_revoked = 229,
   organisation_standing_changed = 230,
+  order_guest_set = 231,
+  order_assigned = 232,
+  order_terms_accepted = 233,
+  account_language_set = 234,
+  account_alias_added = 235,
+  mail_address_set = 236,
+  mail_address_erased = 237,
+  identity_changed = 238,
+  shop_file_stored = 239,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -122,25 +131,30 @@ using ShopStreams = StreamTable<
               RecordType::ticket_key_revoked>,
     StreamRow<struct DoorStaff, Id<struct DoorStaffTag>, 'D', RecordType::staff_link_granted,
               RecordType::staff_link_revoked>,
-    StreamRow<struct Order, OrderId, 'o', RecordType::order_placed,
-              RecordType::order_payment_started, RecordType::order_payment_declined,
-              RecordType::order_paid, RecordType::order_cancelled, RecordType::order_refund_due,
-              RecordType::order_refunded, RecordType::order_refund_refused,
-              RecordType::order_operator_settled, RecordType::order_intent_changed,
-              RecordType::order_refund_changed, RecordType::order_dispute_changed,
-              RecordType::order_transfer_reversed, RecordType::order_ticket_returned,
-              RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
-              RecordType::order_called_off, RecordType::order_deadline_moved,
-              RecordType::order_show_changed, RecordType::order_books_changed,
-              RecordType::order_payment_adopted, RecordType::order_seats_moved,
-              RecordType::order_message_sent, RecordType::order_contact_set,
-              RecordType::order_contact_erased, RecordType::order_document_issued>,
+    StreamRow<
+        struct Order, OrderId, 'o', RecordType::order_placed, RecordType::order_payment_started,
+        RecordType::order_payment_declined, RecordType::order_paid, RecordType::order_cancelled,
+        RecordType::order_refund_due, RecordType::order_refunded, RecordType::order_refund_refused,
+        RecordType::order_operator_settled, RecordType::order_intent_changed,
+        RecordType::order_refund_changed, RecordType::order_dispute_changed,
+        RecordType::order_transfer_reversed, RecordType::order_ticket_returned,
+        RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
+        RecordType::order_called_off, RecordType::order_deadline_moved,
+        RecordType::order_show_changed, RecordType::order_books_changed,
+        RecordType::order_payment_adopted, RecordType::order_seats_moved,
+        RecordType::order_message_sent, RecordType::order_contact_set,
+        RecordType::order_contact_erased, RecordType::order_document_issued,
+        RecordType::order_guest_set, RecordType::order_assigned, RecordType::order_terms_accepted>,
     StreamRow<struct Account, struct AccountKey, 'a', RecordType::account_signed_up,
               RecordType::account_signed_out, RecordType::account_updated,
               RecordType::account_details_set, RecordType::account_details_erased,
-              RecordType::account_closing_finished>,
+              RecordType::account_closing_finished, RecordType::account_language_set,
+              RecordType::account_alias_added>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
-              RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued>,
+              RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued,
+              RecordType::mail_address_set, RecordType::mail_address_erased>,
+    StreamRow<struct ShopIdentity, Id<struct ShopIdentityTag>, 'I', RecordType::identity_changed>,
+    StreamRow<struct ShopFile, ShopFileId, 'F', RecordType::shop_file_stored>,
     StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
     StreamRow<struct Seller, struct SellerId, 'p', RecordType::seller_account_recorded,
               RecordType::seller_step_started, RecordType::seller_transfer_changed,
@@ -193,7 +207,7 @@ enum class View : std::uint8_t {
   orders_by_reference = 8,     // one of references_of(), payment id
   relisted_orders = 9,         // ticket id in hex, placed_at, order id
   tickets_by_show = 10,        // show, seat index
-  tickets_by_recipient = 11,   // holder after a transfer, created_at, ticket id
+  tickets_by_recipient = 11,   // holder after a transfer or taker_of(), created_at, ticket id
   tickets_taken_down = 12,     // created_at, ticket id
   subscriptions = 16,          // service, name
   service_tokens = 17,         // issued_at, id
@@ -208,6 +222,7 @@ enum class View : std::uint8_t {
   accounts_by_slot = 43,       // slot, user id; those whose stream is named by the id, also closed
   organisations = 44,          // organisation id by time; except those that are dissolved
   organisations_by_member = 45,  // user, organisation id by time
+  mail_by_order = 46,            // order id, mail id
   orders_by_show = 50,           // show id, order id; paid orders only
   orders_by_payee = 51,          // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,          // show id, waiter id; except those who left
@@ -272,6 +287,7 @@ struct QueryNumber {
     addresses = 64,
     picture = 65,
     show_resales = 66,
+    mail_of_order = 67,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

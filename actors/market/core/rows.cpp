@@ -36,12 +36,15 @@ std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state) {
     write_creation(by_price, state.created_at, id);
     rows.push_back({View::for_sale_by_price, by_price.take()});
   }
-  if (const Ticket::Hold* sale = state.sale(); sale && sale->transferred) {
+  const auto add_recipient = [&](const UserId& user) {
     ByteWriter by_recipient;
-    by_recipient.text(sale->holder->text);
+    by_recipient.text(user.text);
     write_creation(by_recipient, state.created_at, id);
     rows.push_back({View::tickets_by_recipient, by_recipient.take()});
-  }
+  };
+  if (const Ticket::Hold* sale = state.sale(); sale && sale->transferred)
+    add_recipient(*sale->holder);
+  if (state.is_offered_as_gift()) add_recipient(taker_of(*state.gift));
   if (state.taken_down && !state.is_show_taken_down) {  // a show has one row for all its tickets
     ByteWriter by_time;
     write_creation(by_time, state.created_at, id);
@@ -77,10 +80,15 @@ std::vector<std::string> references_of(const Order::Payment& payment) {
 }
 
 std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
-  ByteWriter by_buyer;
-  by_buyer.text(state.buyer.text);
-  write_creation(by_buyer, state.placed_at, id);
-  std::vector<ViewRow> rows{{View::orders_by_buyer, by_buyer.take()}};
+  std::vector<ViewRow> rows;
+  const auto add_buyer = [&](const UserId& buyer) {
+    ByteWriter by_buyer;
+    by_buyer.text(buyer.text);
+    write_creation(by_buyer, state.placed_at, id);
+    rows.push_back({View::orders_by_buyer, by_buyer.take()});
+  };
+  add_buyer(state.buyer);
+  if (state.guest && state.status != Order::Status::complete) add_buyer(state.guest->network);
   for (const auto& payment : state.payments)
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});

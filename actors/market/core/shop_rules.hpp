@@ -14,6 +14,7 @@ struct ShopRules {
   std::size_t shows_per_account_max = 0;  // drafts and upcoming shows
   bool transfer_needs_confirmation = false;
   bool sellers_need_approval = false;
+  std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
   bool operator==(const ShopRules&) const = default;
 };
 

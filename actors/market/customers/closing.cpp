@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/market/accounts/registration.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
@@ -122,6 +123,7 @@ Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
   auto done = co_await stop_late_activity(call, state.user);
   if (done) done = co_await activity::leave_organisations(call, state.user, stop_late_activity);
   if (done) done = co_await activity::each_order(call, state.user, account_closing::erase_contact);
+  if (done) done = co_await close_aliases(call, state);
   // The address does not outlast the mail, even if nothing works off the outbox.
   if (done && !state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
     done = co_await account_closing::require_delivered(call, state.user);

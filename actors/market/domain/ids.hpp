@@ -13,6 +13,8 @@ namespace usher {
 using TicketId = Id<struct TicketTag>;
 using OrderId = Id<struct OrderTag>;
 using PaymentId = Id<struct PaymentTag>;
+using GiftId = Id<struct GiftTag>;
+using ShopFileId = Id<struct ShopFileTag>;
 using ShowId = Id<struct ShowTag>;  // its tickets have its slot
 using ProductionId = Id<struct ProductionTag>;
 using VoucherId = Id<struct VoucherTag>;

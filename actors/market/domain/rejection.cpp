@@ -148,6 +148,12 @@ std::string_view name_of(Rejection rejection) {
       return "not_relistable";
     case Rejection::partly_refunded:
       return "partly_refunded";
+    case Rejection::account_required:
+      return "account_required";
+    case Rejection::gift_not_open:
+      return "gift_not_open";
+    case Rejection::address_not_changeable:
+      return "address_not_changeable";
   }
   return "unknown";
 }

@@ -88,7 +88,10 @@ enum class Rejection : std::uint16_t {
   too_many_messages,
   not_relistable,
   partly_refunded,
+  account_required,
+  gift_not_open,
+  address_not_changeable,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::partly_refunded; }
+constexpr Rejection last_of(Rejection) { return Rejection::address_not_changeable; }
 
 }  // namespace usher

@@ -6,6 +6,7 @@
 
 namespace usher {
 
-[[nodiscard]] PrintedDocument printed(const Document& document, const Currency& currency);
+[[nodiscard]] PrintedDocument printed(const Document& document, const Currency& currency,
+                                      const Language& language);
 
 }  // namespace usher

@@ -26,7 +26,8 @@ MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailK
 }
 
 bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind kind, TimeMs now) {
-  const bool is_link = kind == MailKind::confirm_address || kind == MailKind::reset_password;
+  const bool is_link = kind == MailKind::confirm_address || kind == MailKind::reset_password ||
+                       kind == MailKind::change_address;
   const bool is_caused_by_others =
       is_link || kind == MailKind::sale || kind == MailKind::transfer_received;
   if (is_confirmed && !is_caused_by_others) return true;

@@ -18,13 +18,17 @@ bool names_a_ticket(MailKind kind) {
          kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated;
 }
 
+bool names_a_show(MailKind kind) {
+  return kind == MailKind::show_cancelled || kind == MailKind::resale_cancelled;
+}
+
 bool carries_tickets(MailKind kind) {
   return delivers_tickets(kind) || kind == MailKind::show_changed;
 }
 
 std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {
   if (names_a_ticket(kind)) return show_of(TicketId{about.bytes()});
-  if (kind == MailKind::show_cancelled) return ShowId{about.bytes()};
+  if (names_a_show(kind)) return ShowId{about.bytes()};
   return order ? order->show_id() : std::nullopt;
 }
 
@@ -54,7 +58,7 @@ OrderNow order_now(const Order::State& order) {
     for (const LineItem& item : order.items()) {
       if (order.find_resale(item.ticket)) continue;
       ++now.places;
-      if (!order.is_called_off && !order.find_return(item.ticket)) ++now.valid;
+      if (!order.find_return(item.ticket)) ++now.valid;
     }
   }
   // An adopted payment has no token. Its buyer got the tickets before a restore ended the order.
@@ -69,12 +73,13 @@ OrderNow order_now(const Order::State& order) {
 
 }  // namespace
 
-Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency) {
+Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
+                          Language language) {
   MailFacts facts;
   const auto about = OrderId::parse(request.about);  // all ids have one form
   if (!about) co_return facts;
   std::shared_ptr<const Order::State> order;
-  if (!names_a_ticket(request.kind) && request.kind != MailKind::show_cancelled) {
+  if (!names_a_ticket(request.kind) && !names_a_show(request.kind)) {
     const auto read =
         co_await task_of(call.market.orders, &OrderService::get, *about, call.deadline());
     if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
@@ -102,7 +107,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   std::variant<OrderId, TicketId> id = *about;
   if (names_a_ticket(request.kind)) id = TicketId{about->bytes()};
   const Invocation as_recipient{call.market, request.to, call.step_ms};
-  auto tickets = co_await printable_tickets(as_recipient, id, currency);
+  auto tickets = co_await printable_tickets(as_recipient, id, currency, language);
   // A rejection means that the ticket changed hands while the mail waited.
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};

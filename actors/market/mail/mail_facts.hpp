@@ -19,6 +19,7 @@ struct MailFacts {
   std::optional<ShowMessage> message;  // unless a takedown has removed it
 };
 
-Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency);
+Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
+                          Language language = {});
 
 }  // namespace usher

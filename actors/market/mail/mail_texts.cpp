@@ -1,277 +1,383 @@
 #include "actors/market/mail/mail_texts.hpp"
 
-#include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/mail/mime.hpp"
-#include "actors/market/shows/local_time.hpp"
 
 namespace usher {
-
 namespace {
 
 constexpr std::size_t title_characters_max = 200;
 constexpr std::size_t reason_characters_max = 500;
 
-std::string time_at_venue(TimeMs time, const Occasion& show) {
-  return readable_time(time, show.time_zone);
-}
+class Letter {
+ public:
+  Letter(const MailRequest& request, const MailDetails& details)
+      : request_(request),
+        details_(details),
+        language_(details.language),
+        name_(one_line(details.occasion ? details.occasion->title : request.title)),
+        title_(dated_title()),
+        until_(request.until == 0
+                   ? ""
+                   : language_.time_with_zone(
+                         request.until, details.occasion ? details.occasion->time_zone : "UTC")) {}
 
-// "Hamlet, Mon 14 Jun 2027, 19:30, Town Hall"
-std::string dated_title(const Occasion& show) {
-  std::string start = time_at_venue(show.starts_at, show);
-  start.resize(start.find(" ("));
-  std::string text = single_line(show.title, title_characters_max) + ", " + start;
-  if (!show.venue.empty()) text += ", " + single_line(show.venue, title_characters_max);
-  return text;
-}
+  [[nodiscard]] MailText text() const;
 
-std::string occasion_lines(const Occasion& show) {
-  std::string text = "When: " + time_at_venue(show.starts_at, show) + '\n';
-  if (show.doors_at) text += "Doors: " + time_at_venue(*show.doors_at, show) + '\n';
-  if (show.ends_at) text += "Ends: " + time_at_venue(*show.ends_at, show) + '\n';
-  if (!show.venue.empty())
-    text += "Where: " + single_line(show.place(), 3 * title_characters_max) + '\n';
-  return text;
-}
+  [[nodiscard]] std::string delay_note() const {
+    if (details_.overtaken == Overtaken::no) return {};
+    if (details_.overtaken == Overtaken::by_cancellation)
+      return line(
+                 "This mail was delayed, and the show has since been cancelled. Its tickets are "
+                 "not valid.") +
+             '\n';
+    return line(
+               "This mail was delayed, and what it announces is no longer yours. The link shows "
+               "what has happened since.") +
+           '\n';
+  }
 
-std::string change_lines(const MailDetails& details) {
-  if (!details.occasion) return {};
-  std::string text = "\nNow:\n" + single_line(details.occasion->title, title_characters_max) +
-                     '\n' + occasion_lines(*details.occasion);
-  if (details.former)
-    text += "\nBefore the latest change:\n" +
-            single_line(details.former->title, title_characters_max) + '\n' +
-            occasion_lines(*details.former);
-  return text + '\n';
-}
+ private:
+  static std::string one_line(const std::string& text) {
+    return single_line(text, title_characters_max);
+  }
 
-std::string validity_line(const OrderNow& order) {
-  if (order.is_called_off) return "The show is cancelled, and its tickets are no longer valid.\n";
-  if (order.places == 0) return {};
-  const bool is_one = order.places == 1;
-  if (order.valid == 0)
-    return is_one ? "The ticket is no longer valid.\n" : "The tickets are no longer valid.\n";
-  if (order.valid == order.places)
-    return is_one ? "The ticket stays valid.\n" : "The tickets stay valid.\n";
-  return std::to_string(order.valid) + " of the " + std::to_string(order.places) +
-         (order.valid == 1 ? " tickets stays" : " tickets stay") +
-         " valid. The order shows which.\n";
-}
+  // Every message may use these arguments.
+  [[nodiscard]] std::string say(const char* message, const std::string& text = {}) const {
+    return language_.say(message, {{"name", name_},
+                                   {"title", title_},
+                                   {"amount", details_.amount},
+                                   {"count", request_.quantity},
+                                   {"until", until_},
+                                   {"text", text}});
+  }
+  [[nodiscard]] std::string line(const char* message, const std::string& text = {}) const {
+    return say(message, text) + '\n';
+  }
 
-std::string double_return_line(const OrderNow& order) {
-  if (!order.is_returned_twice) return {};
-  return "With the earlier refunds, that is more than the buyer paid. Ask the shop to show the "
-         "bank those refunds.\n";
-}
+  // "Hamlet, Mon 14 Jun 2027, 19:30, Town Hall"
+  [[nodiscard]] std::string dated_title() const {
+    const auto& show = details_.occasion;
+    if (!show) return name_;
+    return name_ + ", " + language_.time(show->starts_at, show->time_zone) +
+           (show->venue.empty() ? "" : ", " + one_line(show->venue));
+  }
 
-MailText text_when_queued(const MailRequest& request, const MailDetails& details) {
-  const auto& show = details.occasion;
-  const std::string name = single_line(show ? show->title : request.title, title_characters_max);
-  const std::string title = show ? dated_title(*show) : name;
-  const std::string quoted = "\"" + name + "\"";
-  const bool is_one = request.quantity == 1;
-  const std::string tickets =
-      std::to_string(request.quantity) + (is_one ? " ticket for " : " tickets for ") + quoted;
-  const std::string until = readable_time(request.until, show ? show->time_zone : "UTC");
-  const std::string attachment =
-      details.has_pdf
-          ? "Show the code in the attached PDF at the door, and keep it private until then.\n"
-          : "";
-  const auto url = [&](const std::string& path) { return "\n" + details.public_url + path + "\n"; };
+  [[nodiscard]] std::string occasion_lines(const Occasion& show) const {
+    const auto at = [&](TimeMs time) { return language_.time_with_zone(time, show.time_zone); };
+    std::string text = line("When: {text}", at(show.starts_at));
+    if (show.doors_at) text += line("Doors: {text}", at(*show.doors_at));
+    if (show.ends_at) text += line("Ends: {text}", at(*show.ends_at));
+    if (!show.venue.empty())
+      text += line("Where: {text}", single_line(show.place(), 3 * title_characters_max));
+    return text;
+  }
+
+  [[nodiscard]] std::string change_lines() const {
+    if (!details_.occasion) return {};
+    std::string text = '\n' + line("Now:") + name_ + '\n' + occasion_lines(*details_.occasion);
+    if (const auto& former = details_.former)
+      text += '\n' + line("Before the latest change:") + one_line(former->title) + '\n' +
+              occasion_lines(*former);
+    return text + '\n';
+  }
+
+  [[nodiscard]] std::string validity_line() const {
+    const OrderNow& order = details_.order;
+    if (order.is_called_off)
+      return line("The show is cancelled, and its tickets are no longer valid.");
+    if (order.places == 0) return {};
+    const auto counts = {Language::Argument{"count", order.places},
+                         Language::Argument{"valid", order.valid}};
+    if (order.valid == 0)
+      return language_.say(
+                 "{count, plural, one {The ticket is} other {The tickets are}} no longer valid.",
+                 counts) +
+             '\n';
+    if (order.valid == order.places)
+      return language_.say(
+                 "{count, plural, one {The ticket stays} other {The tickets stay}} valid.",
+                 counts) +
+             '\n';
+    return language_.say(
+               "{valid} of the {count} tickets {valid, plural, one {stays} other {stay}} valid. "
+               "The order shows which.",
+               counts) +
+           '\n';
+  }
+
+  [[nodiscard]] std::string double_return_line() const {
+    if (!details_.order.is_returned_twice) return {};
+    return line(
+        "With the earlier refunds, that is more than the buyer paid. Ask the shop to show the bank "
+        "those refunds.");
+  }
+
+  [[nodiscard]] std::string attachment() const {
+    if (!details_.has_pdf) return {};
+    return line("Show the code in the attached PDF at the door, and keep it private until then.");
+  }
+
+  [[nodiscard]] std::string url(const std::string& path) const {
+    const bool is_private = !path.empty() && path == details_.guest_page;
+    return '\n' + details_.public_url + path + '\n' +
+           (is_private
+                ? '\n' + line("This link opens your order without an account. Keep it private.")
+                : "");
+  }
   // It ends the mail, after the show's facts.
-  const auto link = [&](const std::string& path) {
-    return (show ? "\n" + occasion_lines(*show) : "") + url(path);
-  };
-  // A guest has bought at the box office, and has neither an order page nor a wallet.
-  const bool is_guest = order_of_guest(request.to).has_value();
-  const std::string show_page = "/shows/" + details.show_id;
-  const std::string wallet = is_guest ? show_page : "/wallet";
-  const std::string order_link = link(is_guest ? show_page : "/orders/" + request.about);
-  const std::string seller =
-      details.organisation.empty() ? "" : "?organisation=" + details.organisation;
+  [[nodiscard]] std::string link(const std::string& path) const {
+    return (details_.occasion ? '\n' + occasion_lines(*details_.occasion) : "") + url(path);
+  }
+  [[nodiscard]] std::string show_page() const { return "/shows/" + details_.show_id; }
+  [[nodiscard]] std::string own_page(const std::string& of_account) const {
+    if (details_.is_at_counter) return show_page();
+    return details_.guest_page.empty() ? of_account : details_.guest_page;
+  }
+  [[nodiscard]] std::string order_link() const {
+    return link(own_page("/orders/" + request_.about));
+  }
+  [[nodiscard]] std::string wallet_link() const { return link(own_page("/wallet")); }
+  [[nodiscard]] std::string sales_page() const {
+    return details_.organisation.empty() ? "/sales"
+                                         : "/sales?organisation=" + details_.organisation;
+  }
+  [[nodiscard]] std::string token_url(const std::string& page) const {
+    return url(page + "#token=" + details_.token) + '\n';
+  }
 
-  switch (request.kind) {
+  [[nodiscard]] MailText refund() const {
+    if (request_.amount == Money{})
+      return {say("Ticket taken back: {title}"),
+              line("A free ticket for \"{name}\" was taken back, and its code no longer works.") +
+                  order_link()};
+    std::string body;
+    if (details_.is_at_counter)
+      body = line("{amount} for \"{name}\" was paid back at the box office.");
+    else if (request_.by_operator)
+      body = line(
+          "{amount} for \"{name}\" has been paid to you by the shop in another way, not to your "
+          "card.");
+    else
+      body = line(
+          "{amount} for \"{name}\" is being refunded to the card that you paid with.\nYour bank "
+          "may take several days to show it.");
+    return {say("Refund: {title}"), body + validity_line() + order_link()};
+  }
+
+  [[nodiscard]] MailText cancellation() const {
+    return {say("Cancelled: {title}"),
+            line("\"{name}\" has been cancelled, and its tickets are no longer valid.") +
+                (details_.is_at_counter
+                     ? line("Bring paid tickets to the box office to get your money back.")
+                     : line("Paid tickets are refunded to the card that bought them.")) +
+                link(details_.is_taken_down ? own_page("/orders") : "/shows/" + request_.about)};
+  }
+
+  [[nodiscard]] MailText transfer() const {
+    std::string body = line("A ticket for \"{name}\" was transferred to you.") + attachment();
+    if (details_.needs_confirmation)
+      body +=
+          line(
+              "Its code appears once you have confirmed your address. You can ask for the link "
+              "here:") +
+          url("/account") + '\n' +
+          line(
+              "If you did not create this account, do not confirm it, but choose a new password:") +
+          url("/auth/forgot");
+    return {say("You received a ticket: {title}"), body + wallet_link()};
+  }
+
+  [[nodiscard]] MailText dispute() const {
+    const auto& deadline = request_.answer_by;
+    return {say("Payment disputed: {title}"),
+            say("A buyer has asked their bank to take back {amount} for \"{name}\".\nWhat the bank "
+                "withholds is not paid out meanwhile.") +
+                ' ' +
+                (deadline ? line("Send the shop any evidence of the sale well before {text}.",
+                                 language_.time_with_zone(*deadline, "UTC"))
+                          : line("Send the shop any evidence of the sale.")) +
+                double_return_line() + link(sales_page())};
+  }
+
+  [[nodiscard]] MailText voiding() const {
+    const std::string reason = single_line(details_.order.void_reason, reason_characters_max);
+    return {say("Tickets voided: {title}"),
+            line("The seller or the shop has voided {count, plural, one {# ticket} other {# "
+                 "tickets}} for \"{name}\" without a refund.") +
+                (reason.empty() ? "" : line("Reason: {text}", reason)) + order_link()};
+  }
+
+  [[nodiscard]] std::string seller() const {
+    return details_.organizer.empty() ? say("The seller") : one_line(details_.organizer);
+  }
+
+  [[nodiscard]] MailText sellers_message() const {
+    const ShowMessage message = details_.message.value_or(ShowMessage{});
+    return {
+        one_line(message.subject) + " (" + name_ + ")",
+        message.text + "\n\n" +
+            line("{text} sent this message to everybody with a ticket for \"{name}\".", seller()) +
+            link(show_page())};
+  }
+
+  const MailRequest& request_;
+  const MailDetails& details_;
+  const Language& language_;
+  const std::string name_, title_, until_;
+};
+
+MailText Letter::text() const {
+  switch (request_.kind) {
     case MailKind::confirm_address:
-      return {"Confirm your e-mail address",
-              "Open this link to confirm the address of your account:\n" +
-                  link("/auth/confirm#token=" + details.token) + "\nIt works until " + until +
-                  ". If you did not sign up, ignore this mail.\n"};
+      return {say("Confirm your e-mail address"),
+              line("Open this link to confirm the address of your account:") +
+                  token_url("/auth/confirm") +
+                  line("It works until {until}. If you did not sign up, ignore this mail.")};
     case MailKind::reset_password:
-      return {"Reset your password", "Open this link to choose a new password:\n" +
-                                         link("/auth/reset#token=" + details.token) +
-                                         "\nIt works once, until " + until +
-                                         ". If you did not ask for it, ignore this mail.\n"};
+      return {
+          say("Reset your password"),
+          line("Open this link to choose a new password:") + token_url("/auth/reset") +
+              line("It works once, until {until}. If you did not ask for it, ignore this mail.")};
     case MailKind::password_changed:
-      return {"Your password was changed",
-              "Your password was changed, and all other devices were signed out.\nIf this was not "
-              "you, choose a new password now:\n" +
-                  link("/auth/forgot")};
+      return {say("Your password was changed"),
+              line("Your password was changed, and all other devices were signed out.") +
+                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
+    case MailKind::change_address:
+      return {
+          say("Confirm your new e-mail address"),
+          line("Open this link to make this the address of your account:") +
+              token_url("/auth/address") +
+              line("It works once, until {until}. If you did not ask for it, ignore this mail.")};
+    case MailKind::address_notice:
+      return {say("Your e-mail address is being changed"),
+              line("Somebody with your password has asked to give your account another address.") +
+                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
     case MailKind::confirmation:
-      return {(is_one ? "Your ticket: " : "Your tickets: ") + title,
-              "Your order is confirmed: " + tickets + ", total " + details.amount + ".\n" +
-                  attachment + order_link};
+      return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
+              line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
+                   "\"{name}\", total {amount}.") +
+                  attachment() + order_link()};
     case MailKind::sale:
-      return {"Sold: " + title, "You sold " + tickets + " at " + details.amount + ".\n" +
-                                    link((seller.empty() ? "/my-tickets" : "/sales") + seller)};
+      return {say("Sold: {title}"),
+              line("You sold {count, plural, one {# ticket} other {# tickets}} for \"{name}\" at "
+                   "{amount}.") +
+                  link(details_.organisation.empty() ? "/my-tickets" : sales_page())};
     case MailKind::refund:
-      if (request.amount == Money{})
-        return {"Ticket taken back: " + title,
-                "A free ticket for " + quoted + " was taken back, and its code no longer works.\n" +
-                    order_link};
-      if (is_guest)
-        return {"Refund: " + title, details.amount + " for " + quoted +
-                                        " was paid back at the box office.\n" +
-                                        validity_line(details.order) + order_link};
-      return {"Refund: " + title,
-              details.amount + " for " + quoted +
-                  (request.by_operator
-                       ? " has been paid to you by the shop in another way, not to your card.\n"
-                       : " is being refunded to the card that you paid with.\nYour bank may take "
-                         "several days to show it.\n") +
-                  validity_line(details.order) + order_link};
+      return refund();
     case MailKind::refund_returned:
-      return {"Your refund is delayed: " + title,
-              "Your bank has sent the refund of " + details.amount + " for " + quoted +
-                  " back to the shop.\nYou are still owed this money, and the shop will try again. "
-                  "If your card is closed, contact the shop.\n" +
-                  order_link};
+      return {say("Your refund is delayed: {title}"),
+              line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
+                   "shop.\nYou are still owed this money, and the shop will try again. If your "
+                   "card is closed, contact the shop.") +
+                  order_link()};
     case MailKind::payout_reversed:
-      return {"Payout taken back",
-              details.amount +
-                  " of a payout has been taken back from your Stripe account.\nThis happens when a "
-                  "sale is refunded or charged back after it was paid out. Your sales and your "
-                  "balance are here:\n" +
-                  url("/sales" + seller)};
+      return {say("Payout taken back"),
+              line("{amount} of a payout has been taken back from your Stripe account.\nThis "
+                   "happens when a sale is refunded or charged back after it was paid out. Your "
+                   "sales and your balance are here:") +
+                  url(sales_page())};
     case MailKind::show_cancelled:
-      if (request.amount != Money{})  // to a reseller
-        return {"Resale undone: " + title,
-                quoted + " has been cancelled, so the buyer of your ticket gets " + details.amount +
-                    " back, and you do not keep the proceeds.\nThe purchase before that is "
-                    "refunded too, to whoever paid for it.\n" +
-                    link("/sales")};
-      return {"Cancelled: " + title,
-              quoted + " has been cancelled, and its tickets are no longer valid.\n" +
-                  (is_guest ? "Bring paid tickets to the box office to get your money back.\n"
-                            : "Paid tickets are refunded to the card that bought them.\n") +
-                  link(details.is_taken_down ? "/orders" : "/shows/" + request.about)};
+      return cancellation();
+    case MailKind::resale_cancelled:
+      return {say("Resale undone: {title}"),
+              line("\"{name}\" has been cancelled, so the buyer of your ticket gets {amount} back, "
+                   "and you do not keep the proceeds.\nThe purchase before that is refunded too, "
+                   "to whoever paid for it.") +
+                  link("/sales")};
     case MailKind::waiting_list_offer:
-      return {"Offer from the waiting list: " + title,
-              "We are holding " + tickets + " for you until " + until +
-                  ".\nComplete the order by then, or the offer goes to the next person:\n" +
-                  order_link};
+      return {say("Offer from the waiting list: {title}"),
+              line("We are holding {count, plural, one {# ticket} other {# tickets}} for "
+                   "\"{name}\" for you until {until}.\nComplete the order by then, or the offer "
+                   "goes to the next person:") +
+                  order_link()};
     case MailKind::transfer_received:
-      return {"You received a ticket: " + title,
-              "A ticket for " + quoted + " was transferred to you.\n" + attachment +
-                  (details.needs_confirmation
-                       ? "Its code appears once you have confirmed your address. You can ask for "
-                         "the link here:\n" +
-                             url("/account") +
-                             "\nIf you did not create this account, do not confirm it, but choose "
-                             "a new password:\n" +
-                             url("/auth/forgot")
-                       : "") +
-                  link("/wallet")};
+      return transfer();
+    case MailKind::gift:
+      return {say("A gift for you: {name}"),
+              line("{text} wants to give you {count, plural, one {# ticket} other {# tickets}} for "
+                   "\"{name}\".",
+                   details_.giver.empty() ? say("Somebody") : one_line(details_.giver)) +
+                  line("Open this link, and sign in or create an account:") + token_url("/gift") +
+                  line("Keep it private, because it gives the tickets to the first person who "
+                       "accepts them.")};
     case MailKind::show_changed:
-      return {"Changed: " + title,
-              "The details of " + quoted + " have changed.\n" + change_lines(details) +
-                  (details.has_pdf ? "Your tickets stay valid. The attached PDF has the new "
-                                     "details and the same codes.\n"
-                                   : "") +
-                  url(wallet)};
+      return {say("Changed: {title}"),
+              line("The details of \"{name}\" have changed.") + change_lines() +
+                  (details_.has_pdf ? line("Your tickets stay valid. The attached PDF has the new "
+                                           "details and the same codes.")
+                                    : "") +
+                  url(own_page("/wallet"))};
     case MailKind::hold_ended:
-      return {"Reservation cancelled: " + title,
-              std::string{request.by_operator ? "The shop" : "The seller"} +
-                  " has cancelled your reservation of " + tickets + ".\nYou were not charged.\n" +
-                  order_link};
+      return {say("Reservation cancelled: {title}"),
+              line("{text} has cancelled your reservation of {count, plural, one {# ticket} other "
+                   "{# tickets}} for \"{name}\".\nYou were not charged.",
+                   request_.by_operator ? say("The shop") : say("The seller")) +
+                  order_link()};
     case MailKind::ticket_voided:
-      return {"Ticket no longer valid: " + title, "The ticket for " + quoted +
-                                                      " that was transferred to you was refunded, "
-                                                      "given back or voided.\nIts code no longer "
-                                                      "works.\n" +
-                                                      link("/wallet")};
+      return {say("Ticket no longer valid: {title}"),
+              line("The ticket for \"{name}\" that was transferred to you was refunded, given back "
+                   "or voided.\nIts code no longer works.") +
+                  wallet_link()};
     case MailKind::resale_ended:
-      return {"Resale ended: " + title,
-              "The seller has lowered the highest resale price for " + quoted +
-                  ", so your offer was withdrawn.\nIf a buyer has already reserved the ticket, "
-                  "that purchase may still be completed. Otherwise the ticket stays yours.\n" +
-                  link("/wallet")};
+      return {say("Resale ended: {title}"),
+              line("The seller has lowered the highest resale price for \"{name}\", so your offer "
+                   "was withdrawn.\nIf a buyer has already reserved the ticket, that purchase may "
+                   "still be completed. Otherwise the ticket stays yours.") +
+                  wallet_link()};
     case MailKind::resale_undone:
-      return {"Your ticket is back: " + title,
-              "The buyer of your ticket for " + quoted +
-                  " got their money back, so the resale is undone.\nThe ticket is yours again, and "
-                  "you do not keep the proceeds. Its code may have changed.\n" +
-                  attachment + link("/wallet")};
+      return {say("Your ticket is back: {title}"),
+              line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
+                   "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
+                   "may have changed.") +
+                  attachment() + wallet_link()};
     case MailKind::ticket_reinstated:
-      return {"Your ticket is valid again: " + title,
-              "The bank has reversed the chargeback that voided your ticket for " + quoted +
-                  ".\nThe ticket is paid for again, and its code works again.\n" + attachment +
-                  link("/wallet")};
+      return {say("Your ticket is valid again: {title}"),
+              line("The bank has reversed the chargeback that voided your ticket for "
+                   "\"{name}\".\nThe ticket is paid for again, and its code works again.") +
+                  attachment() + wallet_link()};
     case MailKind::dispute_opened:
-      return {"Payment disputed: " + title,
-              "A buyer has asked their bank to take back " + details.amount + " for " + quoted +
-                  ".\nWhat the bank withholds is not paid out meanwhile. Send the shop any "
-                  "evidence of the sale" +
-                  (request.answer_by ? " well before " + readable_time(*request.answer_by, "UTC")
-                                     : "") +
-                  ".\n" + double_return_line(details.order) + link("/sales" + seller)};
+      return dispute();
     case MailKind::dispute_lost:
-      return {"Payment charged back: " + title,
-              "The buyer's bank has taken back " + details.amount + " for " + quoted +
-                  ".\nIt is deducted from the sale, unless a resale of the ticket covers it.\n" +
-                  double_return_line(details.order) + link("/sales" + seller)};
+      return {say("Payment charged back: {title}"),
+              line("The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
+                   "the sale, unless a resale of the ticket covers it.") +
+                  double_return_line() + link(sales_page())};
     case MailKind::payment_returned:
-      return {"Payment returned: " + title,
-              "The shop had a technical fault and lost your order for " + quoted +
-                  ". Its tickets are not valid.\n" + details.amount +
-                  " will be refunded to the card that you paid with. If you have disputed the "
-                  "payment, your bank decides first.\nYou can order again:\n" +
-                  url("/")};
+      return {
+          say("Payment returned: {title}"),
+          line("The shop had a technical fault and lost your order for \"{name}\". Its tickets are "
+               "not valid.\n{amount} will be refunded to the card that you paid with. If you have "
+               "disputed the payment, your bank decides first.\nYou can order again:") +
+              url("/")};
     case MailKind::voided:
-      return {"Tickets voided: " + title,
-              "The seller or the shop has voided " + tickets + " without a refund.\n" +
-                  (details.order.void_reason.empty()
-                       ? ""
-                       : "Reason: " +
-                             single_line(details.order.void_reason, reason_characters_max) + '\n') +
-                  order_link};
+      return voiding();
     case MailKind::invitation:
-      return {"Invitation to join " + name,
-              "You are invited to sell tickets with " + quoted +
-                  ".\nOpen this link, and sign in or create an account:\n" +
-                  url("/join#token=" + details.token) + "\nIt works once, until " + until +
-                  ". If you do not know the sender, ignore this mail.\n"};
+      return {say("Invitation to join {name}"),
+              line("You are invited to sell tickets with \"{name}\".") +
+                  line("Open this link, and sign in or create an account:") + token_url("/join") +
+                  line("It works once, until {until}. If you do not know the sender, ignore this "
+                       "mail.")};
     case MailKind::seats_moved:
-      return {"New seats: " + title, "The box office has given you other seats for " + quoted +
-                                         ".\nThe codes of the old seats no longer work.\n" +
-                                         attachment + link(wallet)};
-    case MailKind::message: {
-      const ShowMessage message = details.message.value_or(ShowMessage{});
-      const std::string sender = details.organizer.empty()
-                                     ? "The seller"
-                                     : single_line(details.organizer, title_characters_max);
-      return {single_line(message.subject, title_characters_max) + " (" + name + ")",
-              message.text + "\n\n" + sender +
-                  " sent this message to everybody with a ticket for " + quoted + ".\n" +
-                  link(show_page)};
-    }
+      return {say("New seats: {title}"),
+              line("The box office has given you other seats for \"{name}\".\nThe codes of the old "
+                   "seats no longer work.") +
+                  attachment() + wallet_link()};
+    case MailKind::message:
+      return sellers_message();
     case MailKind::transfer_sent:
       break;
   }
-  return {"Ticket transferred: " + title,
-          "Your ticket for " + quoted +
-              " was transferred to another account.\nYour code no longer works.\n" +
-              link("/wallet")};
+  return {say("Ticket transferred: {title}"), line("Your ticket for \"{name}\" was transferred to "
+                                                   "another account.\nYour code no longer works.") +
+                                                  wallet_link()};
 }
 
 }  // namespace
 
 MailText mail_text(const MailRequest& request, const MailDetails& details) {
-  MailText text = text_when_queued(request, details);
-  if (details.overtaken == Overtaken::no) return text;
-  const bool is_cancelled = details.overtaken == Overtaken::by_cancellation;
-  text.body.insert(0, is_cancelled ? "This mail was delayed, and the show has since been "
-                                     "cancelled. Its tickets are not valid.\n\n"
-                                   : "This mail was delayed, and what it announces is no longer "
-                                     "yours. The link shows what has happened since.\n\n");
+  const Letter letter{request, details};
+  MailText text = letter.text();
+  text.body.insert(0, letter.delay_note());
   return text;
 }
 

@@ -8,6 +8,7 @@
 #include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
+#include "actors/market/language/language.hpp"
 
 namespace usher {
 
@@ -43,6 +44,10 @@ struct MailDetails {
   std::string show_id = {};
   std::string organizer = {};
   std::optional<ShowMessage> message = {};
+  Language language = {};
+  std::string guest_page = {};  // the path of a guest's private link
+  bool is_at_counter = false;   // the recipient has neither an order page nor a wallet
+  std::string giver = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

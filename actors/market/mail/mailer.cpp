@@ -9,10 +9,13 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/domain/price_text.hpp"
+#include "actors/market/identity/identity_service.hpp"
+#include "actors/market/mail/mail_layout.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/recipient.hpp"
+#include "base/hex.hpp"
 #include "base/log/log.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 namespace {
@@ -191,30 +194,40 @@ void Mailer::count(const MailRow& mail, const Mail::Command& result) {
 }
 
 Task<Mail::Command> Mailer::attempt(MailRow mail) {
-  const MailRequest& request = mail.state.request;
+  MailRequest& request = mail.state.request;
   const TimeMs now = call_.market.now();
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  const auto recipient = co_await on_loop(recipient_of(call_, request));
+  auto recipient = co_await on_loop(recipient_of(call_, request));
+  // A gift stands even if its giver's details have been erased.
+  if (request.kind == MailKind::gift && !recipient && is(recipient.error(), Rejection::not_found))
+    recipient = Recipient{};
   if (!recipient && is(recipient.error(), Rejection::not_found))
     co_return finished(MailOutcome::obsolete);
   if (!recipient) co_return tl::unexpected{recipient.error()};
-  const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
+  if (order_of_guest(request.to) && !recipient->account.user.text.empty())
+    request.to = recipient->account.user;
+  const std::string email = mail.state.address.value_or(recipient->email);
+  const Language language{recipient->language()};
+  const auto brand = co_await on_loop(call_.market.identity.brand(call_));
+  if (!brand) co_return tl::unexpected{brand.error()};
+  const auto facts = co_await on_loop(facts_for(call_, request, options_.currency, language));
   if (!facts) co_return tl::unexpected{facts.error()};
   if (request.kind == MailKind::message && !facts->message)
     co_return finished(MailOutcome::obsolete);
-  if (recipient->email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
-  if (recipient->email.empty())
+  if (email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
+  if (email.empty())
     co_return failed(MailOutcome::rejected,
                      "The account is closed, so nobody has this ticket. See the stranded tickets");
-  const auto address = smtp_address(recipient->email);
+  const auto address = smtp_address(email);
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
-  const Email& name = recipient->name;
-  if (!budget_.take(name.text, recipient->account.confirmed, request.kind, mailer_steady_ms()))
+  const Email name = mail.state.address ? Email{mailbox_name(email)} : recipient->name;
+  const bool is_confirmed = recipient->account.confirmed && name == recipient->name;
+  if (!budget_.take(name.text, is_confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
-  MailMessage message = compose(mail, *recipient, *address, *facts);
+  MailMessage message = compose(mail, *recipient, *address, *facts, **brand);
   using Result = std::optional<MailError>;
   Task<Result> delivering{[&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(deliver(std::move(message), facts->tickets)); });
@@ -233,16 +246,37 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   co_return retry;
 }
 
+std::string Mailer::token_for(const MailRow& mail, const Recipient& recipient) const {
+  const MailRequest& request = mail.state.request;
+  if (request.kind == MailKind::invitation)
+    return invitation_token(options_.link_key, {request.to, request.about});
+  if (request.kind == MailKind::gift)
+    return signed_id(options_.link_key, TokenKind::gift, OrderId::parse(request.about).value());
+  AccountLink link = link_for(recipient.account);
+  if (request.kind == MailKind::change_address) {
+    // As the account was at the request, so that a new password also stops a mail that still waits.
+    link.password_mark = from_hex(request.title).value_or("");
+    link.new_address = mail.state.address.value_or("");
+  }
+  return link_token(options_.link_key, request.kind, link, request.until);
+}
+
 MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std::string address,
-                            const MailFacts& facts) const {
+                            const MailFacts& facts, const Brand& brand) const {
   const MailRequest& request = mail.state.request;
   const Account::State& account = recipient.account;
-  const std::string token =
-      request.kind == MailKind::invitation
-          ? invitation_token(options_.link_key, {request.to, request.about})
-          : link_token(options_.link_key, request.kind, link_for(account), request.until);
-  MailDetails details{options_.public_url, amount_with_currency(request.amount, options_.currency),
-                      token, !facts.tickets.empty()};
+  const Language language{recipient.language()};
+  MailDetails details{options_.public_url, language.amount(request.amount, options_.currency),
+                      token_for(mail, recipient), !facts.tickets.empty()};
+  details.language = language;
+  details.giver = recipient.email;
+  if (const auto order = order_of_guest(request.to)) {
+    details.is_at_counter = !recipient.guest && facts.show;
+    if (recipient.guest)
+      details.guest_page =
+          "/orders/" + order->hex() + "#guest=" +
+          signed_id(options_.link_key, TokenKind::guest, *order, recipient.guest->link_at);
+  }
   details.organisation = recipient.organisation;
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.overtaken = facts.overtaken;
@@ -257,15 +291,18 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     // The recipient knows the show by the title that was removed.
     if (facts.show->is_taken_down) details.occasion->title = request.title;
   }
-  MailText text = mail_text(request, details);
+  const MailText text = mail_text(request, details);
+  const ShopIdentity::Details& shop = brand.identity.details;
   return {.id = mail.id.hex(),
           .from = options_.from,
           .to = std::move(address),
           .date = mail.state.queued_at,
-          .subject = std::move(text.subject),
-          .text = std::move(text.body),
-          .from_name = options_.from_name,
-          .reply_to = options_.reply_to};
+          .subject = text.subject,
+          .text = plain_mail(text, details, brand),
+          .from_name = options_.from_name.empty() ? shop.name : options_.from_name,
+          .reply_to =
+              options_.reply_to.empty() ? smtp_address(shop.email).value_or("") : options_.reply_to,
+          .html = html_mail(text, details, brand)};
 }
 
 std::optional<MailError> Mailer::deliver(MailMessage message,

@@ -63,7 +63,9 @@ class Mailer {
   // What to record. It fails if the shop could not be read.
   Task<Mail::Command> attempt(MailRow mail);
   [[nodiscard]] MailMessage compose(const MailRow& mail, const Recipient& recipient,
-                                    std::string address, const MailFacts& facts) const;
+                                    std::string address, const MailFacts& facts,
+                                    const Brand& brand) const;
+  [[nodiscard]] std::string token_for(const MailRow& mail, const Recipient& recipient) const;
   // Blocks, so it runs on a worker.
   std::optional<MailError> deliver(MailMessage message, const std::vector<PrintedTicket>& tickets);
   Step sleep(DurationMs duration);

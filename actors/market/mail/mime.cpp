@@ -81,6 +81,15 @@ std::string text_part(std::string_view text) {
          (is_plain ? "\r\n" + lines : base64_body(lines));
 }
 
+std::string content_part(const MailMessage& message) {
+  if (message.html.empty()) return text_part(message.text);
+  const std::string boundary = "version-" + message.id;
+  return "Content-Type: multipart/alternative; boundary=\"" + boundary + "\"\r\n\r\n--" + boundary +
+         "\r\n" + text_part(message.text) + "\r\n--" + boundary +
+         "\r\nContent-Type: text/html; charset=utf-8\r\n" + base64_body(message.html) + "--" +
+         boundary + "--\r\n";
+}
+
 std::string date_text(TimeMs time) {
   const std::time_t seconds = time / 1'000;
   std::tm parts{};
@@ -127,11 +136,11 @@ std::string to_mime(const MailMessage& message) {
   header("Message-ID", "<" + message.id + message.from.substr(message.from.find('@')) + ">");
   header("Auto-Submitted", "auto-generated");
   header("MIME-Version", "1.0");
-  if (message.pdf.empty()) return out + mime::text_part(message.text);
+  if (message.pdf.empty()) return out + mime::content_part(message);
 
   const std::string boundary = "part-" + message.id;
   header("Content-Type", "multipart/mixed; boundary=\"" + boundary + "\"");
-  out += "\r\n--" + boundary + "\r\n" + mime::text_part(message.text);
+  out += "\r\n--" + boundary + "\r\n" + mime::content_part(message);
   out += "\r\n--" + boundary + "\r\n";
   header("Content-Type", "application/pdf");
   header("Content-Disposition", "attachment; filename=\"tickets.pdf\"");

@@ -1,4 +1,4 @@
-// A plain-text mail with an optional PDF, in RFC 5322 and MIME form. Pure.
+// A mail with an optional HTML version and PDF, in RFC 5322 and MIME form. Pure.
 #pragma once
 
 #include <cstddef>
@@ -20,6 +20,7 @@ struct MailMessage {
   std::string pdf = {};
   std::string from_name = {};  // any UTF-8; may be empty
   std::string reply_to = {};   // like `from`; may be empty
+  std::string html = {};
 };
 
 [[nodiscard]] std::string to_mime(const MailMessage& message);

@@ -1,26 +1,23 @@
 #include "actors/market/mail/printed_tickets.hpp"
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/domain/price_text.hpp"
-#include "actors/market/shows/local_time.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
 
 namespace {
 
-std::string seat_text(const Ticket::Seat& seat) {
+std::string seat_text(const Ticket::Seat& seat, const Language& language) {
   std::string text = seat.section;
-  const auto add = [&text](const char* label, const std::string& value) {
-    if (!value.empty()) text.append(text.empty() ? "" : ", ").append(label).append(value);
-  };
-  add("Row ", seat.row);
-  add("Seat ", seat.number);
-  return text.empty() ? "General admission" : text;
+  const auto add = [&text](const std::string& part) { text += (text.empty() ? "" : ", ") + part; };
+  if (!seat.row.empty()) add(language.say("Row {text}", {{"text", seat.row}}));
+  if (!seat.number.empty()) add(language.say("Seat {text}", {{"text", seat.number}}));
+  return text.empty() ? language.say("General admission") : text;
 }
 
 PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
-                       const Currency& currency) {
+                       const Currency& currency, const Language& language) {
   const Ticket::State& ticket = pass.ticket;
   PrintedTicket page{ticket.listing.title, pass.code, {}};
   std::string seller = ticket.listing.owner.text;
@@ -28,21 +25,29 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
     const Occasion& occasion = show->occasion;
     page.title = occasion.title;
     if (!show->organizer.empty()) seller = show->organizer;
-    std::string when = readable_time(occasion.starts_at, occasion.time_zone);
-    if (occasion.ends_at) when += "\nuntil " + readable_time(*occasion.ends_at, occasion.time_zone);
-    page.facts.emplace_back("When", std::move(when));
+    std::string when = language.time_with_zone(occasion.starts_at, occasion.time_zone);
+    if (occasion.ends_at)
+      when +=
+          '\n' +
+          language.say("until {text}",
+                       {{"text", language.time_with_zone(*occasion.ends_at, occasion.time_zone)}});
+    page.facts.emplace_back(language.say("When"), std::move(when));
     if (occasion.doors_at)
-      page.facts.emplace_back("Doors", readable_time(*occasion.doors_at, occasion.time_zone));
-    page.facts.emplace_back("Venue", occasion.place());
-    page.facts.emplace_back("Seat", seat_text(ticket.seat));
+      page.facts.emplace_back(language.say("Doors"),
+                              language.time_with_zone(*occasion.doors_at, occasion.time_zone));
+    page.facts.emplace_back(language.say("Venue"), occasion.place());
+    page.facts.emplace_back(language.say("Seat"), seat_text(ticket.seat, language));
     if (ticket.seat.category < show->categories.size())
-      page.facts.emplace_back("Category", show->categories[ticket.seat.category]);
+      page.facts.emplace_back(language.say("Category"), show->categories[ticket.seat.category]);
   }
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
-  page.facts.emplace_back("Price", amount_with_currency(paid, currency));
-  page.facts.emplace_back("Seller", std::move(seller));
-  page.facts.emplace_back("Reference", pass.reference);
-  page.facts.emplace_back("Ticket", pass.id.hex());
+  page.facts.emplace_back(language.say("Price"), language.amount(paid, currency));
+  page.facts.emplace_back(language.say("Seller"), std::move(seller));
+  page.facts.emplace_back(language.say("Reference"), pass.reference);
+  page.facts.emplace_back(language.say("Ticket"), pass.id.hex());
+  page.note = language.say(
+      "This code admits one person, once. Keep it private. It stops working if the ticket is "
+      "transferred, resold or refunded.");
   return page;
 }
 
@@ -50,7 +55,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
 
 Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
                                                    std::variant<OrderId, TicketId> id,
-                                                   Currency currency) {
+                                                   Currency currency, Language language) {
   AdmissionService& admission = call.market.admission;
   std::vector<Pass> passes;
   if (const auto* order = std::get_if<OrderId>(&id)) {
@@ -72,7 +77,9 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
   }
   std::vector<PrintedTicket> pages;
   for (const Pass& pass : passes)
-    if (!pass.code.empty()) pages.push_back(page_for(pass, show, currency));
+    if (!pass.code.empty()) pages.push_back(page_for(pass, show, currency, language));
+  const auto brand = co_await call.market.identity.brand(call);
+  for (PrintedTicket& page : pages) page.brand = brand.value_or(nullptr);
   co_return pages;
 }
 

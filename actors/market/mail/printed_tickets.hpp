@@ -6,6 +6,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/language/language.hpp"
 #include "actors/market/mail/printing/ticket_pdf.hpp"
 #include "actors/market/market.hpp"
 
@@ -14,6 +15,6 @@ namespace usher {
 // Only the tickets for which the caller has a valid code now.
 Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
                                                    std::variant<OrderId, TicketId> id,
-                                                   Currency currency);
+                                                   Currency currency, Language language);
 
 }  // namespace usher

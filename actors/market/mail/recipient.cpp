@@ -49,16 +49,7 @@ Answered<Recipient> invited(const Organisation::State& organisation, const std::
   return Recipient{invitation->email, {mailbox_name(invitation->email)}, {}};
 }
 
-Task<Recipient> guest_for(Invocation call, OrderId id) {
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  const std::string email = order->state->contact.value_or(Contact{}).email;
-  if (email.empty()) co_return rejected_as(Rejection::not_found);
-  co_return Recipient{email, {mailbox_name(email)}, {}};
-}
-
-Task<Recipient> user_for(Invocation call, MailRequest request) {
-  if (const auto order = order_of_guest(request.to)) co_return co_await guest_for(call, *order);
+Task<Recipient> account_for(Invocation call, MailRequest request) {
   const auto found =
       co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
   const auto about = OrderId::parse(request.about);
@@ -70,6 +61,20 @@ Task<Recipient> user_for(Invocation call, MailRequest request) {
   if (!delivers_tickets(request.kind)) co_return rejected_as(Rejection::not_found);
   const std::string email = account.closing ? account.closing->email : "";
   co_return Recipient{email, {email}, account};
+}
+
+// A guest's order may have joined an account while the mail waited.
+Task<Recipient> user_for(Invocation call, MailRequest request) {
+  const auto id = order_of_guest(request.to);
+  if (!id) co_return co_await account_for(call, request);
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  if (order->state->is_lost) co_return co_await buyer_of_lost_order(call, *id);
+  request.to = order->state->buyer;
+  if (!order_of_guest(request.to)) co_return co_await account_for(call, request);
+  const std::string email = order->state->contact.value_or(Contact{}).email;
+  if (email.empty()) co_return rejected_as(Rejection::not_found);
+  co_return Recipient{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
 }
 
 // The longest-standing owner whose account is open.

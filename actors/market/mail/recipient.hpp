@@ -1,4 +1,4 @@
-// Whom a mail goes to. A request names only a user, so no mail record contains an address.
+// Whom a mail goes to. A request names only a user, whose address is looked up for each attempt.
 #pragma once
 
 #include <string>
@@ -6,6 +6,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -15,6 +16,11 @@ struct Recipient {
   Email name;              // the normalised address
   Account::State account;  // empty if a restore has lost it, for a guest, and for an invitation
   std::string organisation = {};  // its id, if the recipient gets the mail as its owner
+  std::optional<OnlineGuest> guest = {};
+
+  [[nodiscard]] std::string language() const {
+    return guest ? guest->language : account.language.value_or("");
+  }
 };
 
 // Rejected as not_found if nobody is to get the mail any more.

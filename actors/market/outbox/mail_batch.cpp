@@ -13,7 +13,8 @@ void MailBatch::add(MailRequest request) {
   const std::string origin =
       ByteWriter{}.text(context_.stream).u64(context_.version).u64(out_.births.size()).take();
   const auto id = MailId::mint(context_.now, context_.slot, std::hash<std::string>{}(origin));
-  const Mail::Event queued = Mail::Queued{std::move(request), context_.now};
+  Mail::Event queued = Mail::Queued{std::move(request), context_.now};
+  if (all_nodes_read_release_0_4()) std::get<Mail::Queued>(queued).order = order_;
   const Mail::State mail = Mail::evolve(nullptr, queued);
   out_.births.push_back({stream_of(id), 0, {encode(queued)}, encode_state(mail)});
   derive_state<Mail>(id, nullptr, mail, out_);

@@ -11,8 +11,9 @@ namespace usher {
 
 class MailBatch {
  public:
-  // Both must outlive the batch.
-  MailBatch(const AttachContext& context, Derived& out) : context_(context), out_(out) {}
+  // The first two must outlive the batch. Support finds its mail under `order`.
+  MailBatch(const AttachContext& context, Derived& out, std::optional<OrderId> order = {})
+      : context_(context), out_(out), order_(order) {}
 
   // Does nothing until every node of the cluster can read mail records.
   void add(MailRequest request);
@@ -20,6 +21,7 @@ class MailBatch {
  private:
   const AttachContext& context_;
   Derived& out_;
+  std::optional<OrderId> order_;
 };
 
 }  // namespace usher

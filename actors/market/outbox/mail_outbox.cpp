@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -40,6 +41,23 @@ struct FailedMail {
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{
         static_cast<std::uint8_t>(View::failed_mail), {}, {}, Direction::descending};
+    return read_view_page<Mail, Item>(runtime.journal, query, page, scan);
+  }
+};
+
+struct OrderMail {
+  static constexpr QueryId id = QueryNumber::mail_of_order;
+  using Item = MailRow;
+  OrderId order;
+  PageRequest page;
+
+  ListPlan plan(const Runtime& runtime) const {
+    return {runtime.lists, page.client, page.limit, keys_descending,
+            runtime.shards.shard_of(order.slot())};
+  }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{
+        static_cast<std::uint8_t>(View::mail_by_order), raw_key(order), {}, Direction::descending};
     return read_view_page<Mail, Item>(runtime.journal, query, page, scan);
   }
 };
@@ -89,7 +107,7 @@ struct OutboxSizes {
 
 MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
   define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes, outbox_query::FailedMail,
-               outbox_query::TicketMail>(queries, queries.runtime());
+               outbox_query::TicketMail, outbox_query::OrderMail>(queries, queries.runtime());
 }
 
 void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
@@ -119,6 +137,12 @@ void MailOutbox::next(std::size_t limit, Callback<Page<MailRow>> done) const {
 void MailOutbox::failed(PageRequest page, Callback<Page<MailRow>> done) const {
   if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
   run_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)},
+           std::move(done));
+}
+
+void MailOutbox::mail_of(OrderId order, PageRequest page, Callback<Page<MailRow>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
+  run_list(queries_, queries_.runtime(), outbox_query::OrderMail{order, std::move(page)},
            std::move(done));
 }
 

@@ -24,6 +24,8 @@ class MailOutbox {
   void next(std::size_t limit, Callback<Page<MailRow>> done) const;
   // What was refused or has expired, newest first. Empty below cluster version 13.
   void failed(PageRequest page, Callback<Page<MailRow>> done) const;
+  // Also what was sent, newest first. Releases up to 0.3.0 listed no mail under its order.
+  void mail_of(OrderId order, PageRequest page, Callback<Page<MailRow>> done) const;
   // Whether a waiting mail delivers tickets to the user. It reads the whole outbox of every shard.
   void has_tickets_for(UserId user, Callback<bool> done) const;
   void size(Callback<std::uint64_t> done) const;

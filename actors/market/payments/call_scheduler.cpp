@@ -41,7 +41,7 @@ constexpr std::size_t joined_reads_max = 256;  // per queued read
 std::uint8_t requests_of(const Order::GatewayCall& call) {
   if (call.endpoint == GatewayEndpoint::reverse_transfer) return 3;  // charge, transfer, reversal
   const bool converts_token =
-      call.endpoint == GatewayEndpoint::confirm_intent && !call.payment.token.starts_with("pm_");
+      call.endpoint == GatewayEndpoint::confirm_intent && !needs_intent(call.payment.token);
   return converts_token ? 2 : 1;
 }
 

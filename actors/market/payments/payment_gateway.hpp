@@ -155,10 +155,21 @@ struct StripeOptions {
   int attempts_max = 3;  // of one request, with backoff; then Unknown, and the reminder goes on
   DurationMs backoff_ms = 200;
   bool uses_intents = false;  // for new payments; those already started keep their API
+  std::vector<std::string> methods = {"card"};  // that a confirmation token may use
+  std::string public_url = {};  // where a bank sends the buyer back to; empty: as the token says
   GatewayRates rates;
 };
 [[nodiscard]] PaymentMode stripe_mode(std::string_view secret_key);
 // Stripe over HTTPS, certificates verified.
 [[nodiscard]] std::unique_ptr<PaymentGateway> make_stripe_gateway(StripeOptions options);
+
+// From Stripe's Payment Element. It may stand for a wallet or a bank as well as for a card.
+[[nodiscard]] inline bool is_confirmation_token(std::string_view token) {
+  return token.starts_with("ctoken_");
+}
+// The charges API takes only the other tokens.
+[[nodiscard]] inline bool needs_intent(std::string_view token) {
+  return token.starts_with("pm_") || is_confirmation_token(token);
+}
 
 }  // namespace usher

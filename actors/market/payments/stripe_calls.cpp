@@ -26,15 +26,19 @@ class PaymentCalls {
       return RefusalReport{"This price cannot be charged exactly. Nothing was charged.",
                            std::string{decline::payment_unavailable}};
     const auto title = metadata_value(request_.title);
+    const auto methods = is_confirmation_token(payment_.token) ? client_.options().methods
+                                                               : std::vector<std::string>{"card"};
     Form form{{"amount", amount_text(request_.amount)},
               {"currency", std::string{client_.currency().code}},
-              {"allowed_payment_method_types[0]", "card"},
+              {"allowed_payment_method_types[0]", methods.front()},
               // The default, automatic_async, reports success before the transfer exists.
               {"capture_method", "automatic"},
               {"description", title + " (order " + request_.order.hex() + ")"},
               {"metadata[order]", request_.order.hex()},
               {"metadata[payment]", payment_.id.hex()},
               {"metadata[ticket]", title}};
+    for (std::size_t i = 1; i < methods.size(); ++i)
+      form.emplace_back("allowed_payment_method_types[" + std::to_string(i) + ']', methods[i]);
     if (!payment_.terms.destination.empty())
       form.emplace_back("transfer_data[destination]", payment_.terms.destination);
     if (has_fee()) form.emplace_back("application_fee_amount", amount_text(payment_.terms.fee));
@@ -57,15 +61,19 @@ class PaymentCalls {
 
   GatewayReply confirm_intent() {
     std::string method = payment_.token;
-    if (!method.starts_with("pm_")) {
+    if (!needs_intent(method)) {
       const Exchange made{client_.post("/v1/payment_methods", key("method"),
                                        {{"type", "card"}, {"card[token]", payment_.token}})};
       if (!made.succeeded()) return confirmation_failure(made);
       method = id_at(made.body, "id");
       if (method.empty()) return Anomaly{"the gateway's reply is not a valid payment_method"};
     }
-    const Exchange reply{client_.post(intent_path() + "/confirm", key("confirm"),
-                                      {{"payment_method", method}, {"use_stripe_sdk", "true"}})};
+    const bool may_redirect = is_confirmation_token(method);
+    Form form{{may_redirect ? "confirmation_token" : "payment_method", method},
+              {"use_stripe_sdk", "true"}};
+    if (const std::string& shop = client_.options().public_url; may_redirect && !shop.empty())
+      form.emplace_back("return_url", shop + "/orders/" + request_.order.hex());
+    const Exchange reply{client_.post(intent_path() + "/confirm", key("confirm"), form)};
     if (auto state = intent_state(reply)) return *std::move(state);
     return confirmation_failure(reply);
   }

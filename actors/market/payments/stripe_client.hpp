@@ -34,6 +34,7 @@ class Client {
   // The time left of a Retry-After. No request is sent until then.
   [[nodiscard]] DurationMs rest_ms() const;
   [[nodiscard]] const Currency& currency() const { return options_.currency; }
+  [[nodiscard]] const StripeOptions& options() const { return options_; }
   [[nodiscard]] PaymentMode mode() const { return stripe_mode(options_.secret_key); }
 
  private:

@@ -42,7 +42,7 @@ class StripeGateway final : public PaymentGateway {
   GatewayRates rates() const override { return options_.rates; }
   // The charges API takes no payment method, and the page may come from a node that has switched.
   bool uses_intent(std::string_view token) const override {
-    return options_.uses_intents || token.starts_with("pm_");
+    return options_.uses_intents || needs_intent(token);
   }
   GatewayAdmin* admin() override { return admin_.get(); }
 

@@ -20,6 +20,7 @@ std::optional<std::int64_t> metadata_number(std::string_view text) {
 }
 
 UserId metadata_user(const Json& object, const char* name) {
+  if (UserId guest{metadata_at(object, name)}; order_of_guest(guest)) return guest;
   return {id_at(at_path(object, {"metadata"}), name)};
 }
 

@@ -7,6 +7,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
@@ -51,6 +52,8 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
   const PaymentMode mode = parts_.gateway.mode();
   const bool uses_intent = parts_.gateway.uses_intent(start.token);
   const bool pays_seller = options_.payouts && (uses_intent || mode == PaymentMode::sandbox);
+  if (is_confirmation_token(start.token) && !all_nodes_read_release_0_4())
+    return done(awaits_upgrade());
   if (!all_nodes_read_payment_terms()) {
     // Until then only the charges API is usable, which takes no payment method and pays no seller.
     if (pays_seller || (uses_intent && start.token.starts_with("pm_")))

@@ -1,9 +1,11 @@
 #include "actors/market/sales/checkout.hpp"
 
+#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
@@ -71,6 +73,7 @@ Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal
     co_return tl::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
                                                                            : claimed.error()};
   const OrderId id{claimed->state->id};
+  if (is_visitor(call.user())) call.caller = guest_of(id);
   const auto order = co_await read_own_order(call, id);
   if (order) co_return PlacedOrder{id, *order};
   co_return tl::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
@@ -96,6 +99,15 @@ Task<PlacedOrder> allocate(Invocation call, ShowId show, Allocator::Hold hold,
   co_return tl::unexpected{has_failed ? known.error() : held.error()};
 }
 
+Task<std::monostate> require_confirmed(Invocation call) {
+  const auto account =
+      co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
+  if (!account && !is(account.error(), Rejection::not_found))
+    co_return tl::unexpected{account.error()};
+  if (!account || !account->state.confirmed) co_return rejected_as(Rejection::account_required);
+  co_return std::monostate{};
+}
+
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   Market& market = call.market;
   const ShowId show = checkout.wanted.show_id();
@@ -112,7 +124,17 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
   if (!claimed) co_return tl::unexpected{claimed.error()};
   const OrderId id{claimed->id};
   Allocator::Hold hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
-  auto placed = co_await allocate(call, show, std::move(hold), checkout.code);
+  if (checkout.guest) hold.buyer = guest_of(id);
+  hold.guest = checkout.guest;
+  hold.terms = checkout.terms;
+  auto placed = co_await allocate(call, show, hold, checkout.code);
+  // Few shows ask for it, so the account is only read then.
+  if (!placed && is(placed.error(), Rejection::account_required) && !checkout.guest) {
+    const auto confirmed = co_await require_confirmed(call);
+    if (!confirmed) co_return tl::unexpected{confirmed.error()};
+    hold.is_confirmed = true;
+    placed = co_await allocate(call, show, std::move(hold), checkout.code);
+  }
   if (placed && queues) market.rooms.note_order_placed(call, show);
   co_return placed;
 }
@@ -124,7 +146,7 @@ bool may_be_a_seat(const Refusal& refusal) {
 }
 
 Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
-  if (!checkout.wanted.names_one_ticket())
+  if (checkout.guest || !checkout.wanted.names_one_ticket())
     co_return co_await order_from_show(call, std::move(checkout));
   Task<Reservation> reserving{[&](Callback<Reservation> done) {
     reserve_ticket(call.market, *checkout.wanted.items.front().ticket, call.user(),
@@ -147,17 +169,21 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
 
 // Concurrent orders for different shows all pass the first check, so it is repeated afterwards.
 Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
-  const HoldLimits& limits = call.market.holds;
   const DurationMs hold_ms = checkout.hold_ms;
-  const auto room = co_await limits.require_room(call, checkout.wanted.places(), hold_ms);
+  const auto network = checkout.guest ? std::optional{checkout.guest->guest.network} : std::nullopt;
+  const auto require_room = [&](std::uint64_t places) {
+    return network ? call.market.holds.require_room_for_guests(call, *network, places, hold_ms)
+                   : call.market.holds.require_room(call, places, hold_ms);
+  };
+  const auto room = co_await require_room(checkout.wanted.places());
   if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
     co_return co_await earlier_order_or(call, *checkout.once.key, room.error());
   if (!room) co_return tl::unexpected{room.error()};
   auto placed = co_await hold_places(call, std::move(checkout));
-  if (!placed || call.market.rules.unpaid_places_max == 0) co_return placed;
-  const auto within = co_await limits.require_room(call, 0, hold_ms);
+  if (!placed || (!network && call.market.rules.unpaid_places_max == 0)) co_return placed;
+  const auto within = co_await require_room(0);
   if (within || !is(within.error(), Rejection::too_many_unpaid_places)) co_return placed;
-  const Order::Command cancel = Order::Cancel{call.user()};
+  const Order::Command cancel = Order::Cancel{network ? guest_of(placed->id) : call.user()};
   const auto cancelled = co_await task_of(call.market.orders, &OrderService::ask, placed->id,
                                           cancel, call.ask_options());
   if (cancelled) co_return tl::unexpected{within.error()};
@@ -183,7 +209,8 @@ void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs ho
 }
 
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
-  if (!HoldLimits::are_on(call.market.rules)) return hold_places(call, std::move(checkout));
+  if (!checkout.guest && !HoldLimits::are_on(call.market.rules))
+    return hold_places(call, std::move(checkout));
   return hold_within_limits(call, std::move(checkout));
 }
 
@@ -206,6 +233,12 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
   Market& market = call.market;
   const auto admitted = co_await market.rooms.require_admission(call, show, std::move(queue_token));
   if (!admitted) co_return tl::unexpected{admitted.error()};
+  const auto summary = co_await show_summary(call, show);
+  if (!summary) co_return tl::unexpected{summary.error()};
+  if (summary->needs_account) {
+    const auto confirmed = co_await require_confirmed(call);
+    if (!confirmed) co_return tl::unexpected{confirmed.error()};
+  }
   const auto room = co_await market.holds.require_room_to_wait(call, show, quantity);
   if (!room) co_return tl::unexpected{room.error()};
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
@@ -230,6 +263,12 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
 
 Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt) {
   Market& market = call.market;
+  if (attempt.terms) {
+    const Order::Command accept = Order::AcceptTerms{call.user(), *attempt.terms};
+    auto accepted = co_await task_of(market.orders, &OrderService::ask, attempt.order, accept,
+                                     call.ask_options());
+    if (!accepted) co_return accepted;
+  }
   const auto allowed =
       co_await task_of(market.declines, &DeclineLimit::begin_attempt, attempt.payment, call.user(),
                        attempt.address, market.now());
@@ -250,6 +289,16 @@ Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt) {
   auto order = co_await task_of(market.orders, &OrderService::pay, attempt.order, start, options);
   if (allowed) market.declines.end_attempt(attempt.payment, call.user(), order, market.now());
   co_return order;
+}
+
+Task<std::monostate> require_terms(Invocation call, ShopFileId terms) {
+  const auto brand = co_await call.market.identity.brand(call);
+  if (brand && (*brand)->identity.file(ShopPart::terms) == terms) co_return std::monostate{};
+  const auto file =
+      co_await task_of(call.market.identity, &IdentityService::get_file, terms, call.deadline());
+  if (!file) co_return tl::unexpected{file.error()};
+  if (file->state->part != ShopPart::terms) co_return rejected_as(Rejection::not_found);
+  co_return std::monostate{};
 }
 
 }  // namespace usher

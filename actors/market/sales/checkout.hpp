@@ -45,6 +45,9 @@ struct Checkout {
   std::string queue_token = {};
   bool wants_whole_order = false;      // instead of a Reservation, at the cost of a read
   std::optional<FoundCode> code = {};  // what find_code() has made of `wanted.code`
+  // For a show's places. The caller is then a visitor, and the order's buyer is a guest.
+  std::optional<GuestDetails> guest = {};
+  std::optional<ShopFileId> terms = {};  // for a show's places; see require_terms()
 };
 
 struct PlacedOrder {
@@ -68,9 +71,13 @@ struct PaymentAttempt {
   std::string token;
   std::string address;     // of the client, for the decline limits
   DurationMs wait_ms = 0;  // for the gateway
+  std::optional<ShopFileId> terms = {};
 };
 
 // OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
 Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt);
+
+// Rejected as not_found unless the shop has or had these terms.
+Task<std::monostate> require_terms(Invocation call, ShopFileId terms);
 
 }  // namespace usher

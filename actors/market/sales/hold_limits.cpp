@@ -8,6 +8,7 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 
@@ -156,6 +157,28 @@ Task<std::monostate> HoldLimits::require_room(Invocation call, std::uint64_t pla
   const auto orders = co_await hold_query::listed(queries_, query);
   if (!orders) co_return tl::unexpected{orders.error()};
   co_return hold_query::judge(rules, orders->rows, places, now);
+}
+
+Task<std::monostate> HoldLimits::require_room_for_guests(Invocation call, UserId network,
+                                                         std::uint64_t places,
+                                                         DurationMs hold_ms) const {
+  constexpr std::size_t buyers_per_network = 4;
+  ShopRules rules = call.market.rules;
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  if (rules.guest_places_max == 0)
+    co_return rejected_as(Rejection::account_required, "Sign in to order from this shop");
+  rules.unpaid_places_max = rules.guest_places_max;
+  rules.repeated_holds_max *= buyers_per_network;
+  const TimeMs now = call.market.now();
+  const hold_query::RecentHolds query{network, now - std::max(rules.repeat_window_ms, hold_ms)};
+  const auto orders = co_await hold_query::listed(queries_, query);
+  if (!orders) co_return tl::unexpected{orders.error()};
+  auto room = hold_query::judge(rules, orders->rows, places, now);
+  if (!room)
+    room.error().detail =
+        "Guests at your network address have too many unpaid orders. Sign in to order, or try "
+        "again later";
+  co_return room;
 }
 
 Task<std::monostate> HoldLimits::require_room_to_wait(Invocation call, ShowId show,

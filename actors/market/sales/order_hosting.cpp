@@ -123,8 +123,9 @@ void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Ord
   if (keeps_a_ticket(before) || has_cash_to_collect(order))
     mail.add({MailKind::show_cancelled, order.buyer, show, order.ticket.title});
   const bool was_undone = !before.returns.empty() && before.returns.front().to_reseller;
-  if (order.resale && order.resale->by_payout && before.captured_payment() && !was_undone)
-    mail.add({MailKind::show_cancelled, order.resale->reseller, show, order.ticket.title,
+  if (order.resale && order.resale->by_payout && before.captured_payment() && !was_undone &&
+      all_nodes_read_release_0_4())
+    mail.add({MailKind::resale_cancelled, order.resale->reseller, show, order.ticket.title,
               order.total()});
 }
 
@@ -162,8 +163,8 @@ std::optional<ReminderKey> Hosted<Order>::clears_reminder(const Order::Event& ev
 void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                            const Order::State* before, const std::vector<Order::Event>& events,
                            const Order::State& order, Derived& out) {
-  if (order.buyer.text.starts_with(guest_prefix) && guests_address(order).empty()) return;
-  MailBatch mail{context, out};
+  if (order.counter() && guests_address(order).empty()) return;
+  MailBatch mail{context, out, id};
   const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
   bool is_undone = false;  // the order is about to learn that its tickets are void
@@ -210,7 +211,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const UserId* payee = payee_of(order, paid->id))
       for (const Dispute& dispute : paid->disputes)
         tell_of_dispute(mail, id, *before, *payee, dispute);
-  if (before->captured_payment() && guests_address(*before) != guests_address(order))
+  if (before->captured_payment() && !guests_address(order).empty() &&
+      guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   tell_of_refunds(mail, id, *before, order);

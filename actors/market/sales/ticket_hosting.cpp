@@ -96,7 +96,8 @@ void Hosted<Ticket>::perform(const Outbox& outbox, const TicketId& id, const Tic
 void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
                             const Ticket::State* before, const std::vector<Ticket::Event>& events,
                             const Ticket::State& after, Derived& out) {
-  MailBatch mail{context, out};
+  const Ticket::Hold* latest = after.sale() || !before ? after.sale() : before->sale();
+  MailBatch mail{context, out, latest ? std::optional{latest->order} : std::nullopt};
   const Ticket::Listing& listing = after.listing;
   for (const Ticket::Event& event : events) {
     const auto* sold = std::get_if<Ticket::Sold>(&event);

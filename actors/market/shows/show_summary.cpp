@@ -28,7 +28,8 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .status = name_of(show.status(now)),
           .categories = std::move(categories),
           .resale_cap_percent = details.resale_cap_percent,
-          .messages = show.messages.value_or(std::vector<ShowMessage>{})};
+          .messages = show.messages.value_or(std::vector<ShowMessage>{}),
+          .needs_account = details.needs_account.has_value()};
 }
 
 }  // namespace

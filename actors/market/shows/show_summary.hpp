@@ -32,6 +32,7 @@ struct ShowSummary {
   std::vector<std::string> categories;
   std::optional<std::uint64_t> resale_cap_percent;
   std::vector<ShowMessage> messages = {};
+  bool needs_account = false;
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);

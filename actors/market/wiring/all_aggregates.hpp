@@ -6,6 +6,7 @@
 #include "actors/market/codes/voucher_hosting.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/events/delivery/subscription_hosting.hpp"
+#include "actors/market/identity/identity_hosting.hpp"
 #include "actors/market/invoices/invoicer_hosting.hpp"
 #include "actors/market/organisations/organisation_hosting.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"

@@ -13,6 +13,7 @@
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
@@ -143,7 +144,13 @@ struct Node::Impl {
     if (const auto& forwarding = node.runtime().forwarding) forwarding->tell_others(news);
   }
 
-  void find_address(const UserId& user, std::function<void(std::string)> done) const {
+  void find_address(const UserId& user, std::function<void(std::string)> done) {
+    if (const auto id = order_of_guest(user))
+      return orders.get(
+          *id, background_call().deadline(),
+          [done = std::move(done)](const Answered<Seen<Order>>& order) {
+            done(order ? order->state->contact.value_or(Contact{}).email : std::string{});
+          });
     accounts->account_of(user, [done = std::move(done)](const Answered<AccountRow>& account) {
       done(account ? account->state.email : std::string{});
     });
@@ -220,11 +227,12 @@ struct Node::Impl {
   VoucherService vouchers{queries};
   InvoiceService invoices{queries};
   AudienceService audience{queries, totals};
+  IdentityService identity{queries.door()};
   Market market{
-      ids,      ids,           outbox,       *accounts, password_service,  audit,       *tickets,
-      shows,    allocation,    rooms,        orders,    orders.payments(), declines,    *admission,
-      *feed,    subscriptions, holds,        ledger,    organisations,     productions, vouchers,
-      invoices, audience,      options.rules};
+      ids,      ids,           outbox,   *accounts,    password_service,  audit,       *tickets,
+      shows,    allocation,    rooms,    orders,       orders.payments(), declines,    *admission,
+      *feed,    subscriptions, holds,    ledger,       organisations,     productions, vouchers,
+      invoices, audience,      identity, options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

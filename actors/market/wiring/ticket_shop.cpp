@@ -86,7 +86,8 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
   check_ledger(tickets, orders, report);
   tally.tickets += tickets.size();
   tally.orders += orders.size();
-  tally.accounts += shard.of<Account>().size();
+  for (const auto& each : shard.of<Account>())
+    if (!each.second.state.alias_of) ++tally.accounts;
   tally.request_keys += shard.of<RequestKey>().size();
 }
 

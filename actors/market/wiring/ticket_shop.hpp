@@ -17,9 +17,10 @@ namespace usher {
 struct TicketShop {
   // Directories were the shop's before they had names.
   static ApplicationName application() { return {"tickets", true}; }
-  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show,
-                                   Waiter, TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress,
-                                   Treasury, Organisation, Production, Voucher, Invoicer>;
+  using Aggregates =
+      AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show, Waiter,
+                    TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress, Treasury, Organisation,
+                    Production, Voucher, Invoicer, ShopIdentity, ShopFile>;
   using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {

@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t mib = std::size_t{1024} * 1024;
 constexpr ProgramLimits limits{.memory_bytes = 512 * mib, .file_bytes = 8 * mib, .seconds = 10};
 // Of the longer side.
-constexpr int large_pixels = 1'400, small_pixels = 640;
+constexpr int large_pixels = 1'400, small_pixels = 640, logo_pixels = 320;
 
 using File = tl::expected<std::string, PictureFault>;
 
@@ -48,9 +48,11 @@ tl::expected<Source, PictureFault> examined(std::string_view upload) {
   return Source{upload, header->find("\nicc-profile-data:") != std::string::npos};
 }
 
-File shrunk(const Source& picture, int pixels, int quality) {
-  const std::string format =
-      ".jpg[strip,optimize_coding,interlace,background=255,Q=" + std::to_string(quality) + ']';
+std::string jpeg(int quality) {
+  return ".jpg[strip,optimize_coding,interlace,background=255,Q=" + std::to_string(quality) + ']';
+}
+
+File shrunk(const Source& picture, int pixels, const std::string& format) {
   std::vector<std::string> command{"vips",
                                    "thumbnail_source",
                                    "[descriptor=0]",
@@ -66,10 +68,10 @@ File shrunk(const Source& picture, int pixels, int quality) {
 
 // A grainy picture loses size and quality until it fits.
 File shrunk_to_fit(const Source& picture, int pixels) {
-  File file = shrunk(picture, pixels, 80);
+  File file = shrunk(picture, pixels, jpeg(80));
   while (file && file->size() > PictureFiles::file_bytes_max) {
     pixels = pixels * 3 / 4;
-    file = shrunk({*file}, pixels, 65);
+    file = shrunk({*file}, pixels, jpeg(65));
   }
   return file;
 }
@@ -96,6 +98,14 @@ tl::expected<PictureFiles, PictureFault> import_picture(std::string_view upload)
   File small = shrunk_to_fit({*large}, small_pixels);
   if (!small) return tl::unexpected{small.error()};
   return PictureFiles{*std::move(large), *std::move(small)};
+}
+
+tl::expected<std::string, PictureFault> import_logo(std::string_view upload) {
+  using namespace picture_import;
+  return check_picture(upload)
+      .and_then([&] { return examined(upload); })
+      .and_then(
+          [](const Source& source) { return shrunk(source, logo_pixels, ".png[strip,palette]"); });
 }
 
 }  // namespace usher::http

@@ -28,4 +28,7 @@ enum class PictureFault : std::uint8_t {
 // Blocks, usually for less than a second.
 [[nodiscard]] tl::expected<PictureFiles, PictureFault> import_picture(std::string_view upload);
 
+// Likewise. The result is a small PNG file that keeps the transparency.
+[[nodiscard]] tl::expected<std::string, PictureFault> import_logo(std::string_view upload);
+
 }  // namespace usher::http

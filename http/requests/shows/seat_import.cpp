@@ -13,6 +13,7 @@ bool is_show_upload(std::string_view method, std::string_view target) {
   if (method != "PUT") return false;
   std::string_view path = target.substr(0, target.find('?'));
   if (path.ends_with('/')) path.remove_suffix(1);
+  if (equal_without_case(path, "/api/admin/shop/logo")) return true;
   const std::string_view last = path.substr(path.rfind('/') + 1);
   const std::string_view suffix = equal_without_case(last, "picture") ? "/picture" : "/seats";
   const auto is_under = [&](std::string_view prefix) {

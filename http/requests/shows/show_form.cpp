@@ -153,6 +153,10 @@ class ShowFormReader : FormReader {
   }
 
   void read_sale_rules(Show::Details& show) {
+    bool needs_account = show.needs_account.has_value();
+    read_flag({"needsAccount", "NeedsAccount"}, body_.find("needsAccount"), needs_account);
+    show.needs_account.reset();
+    if (needs_account) show.needs_account = true;
     if (const JsonNode* node = body_.find("limitPerBuyer"))
       show.limit_per_buyer =
           whole(*node, {node->key, "The limit per buyer"}, 1, Show::places_max).value_or(0);

@@ -90,8 +90,8 @@ asio::awaitable<std::optional<Response>> require_password(Context& context, cons
 }
 
 tl::expected<JsonBody, BodyError> customer_body(const Context& context, const Request& request) {
-  static constexpr std::array<std::string_view, 6> names = {"email", "password", "currentPassword",
-                                                            "token", "reason",   "query"};
+  static constexpr std::array<std::string_view, 7> names = {
+      "email", "password", "currentPassword", "token", "reason", "query", "language"};
   BodyRules rules = context.options.body;
   rules.names = names;
   return parse_body(request, rules);
@@ -104,8 +104,19 @@ Response field_error(ErrorCode code, std::string message, std::string field) {
 void write_account_fields(JsonWriter& json, const Account::State& account) {
   json.field("id", account.user.text);
   if (!account.closed) json.field("email", account.email);
+  if (account.language) json.field("language", *account.language);
   json.field("confirmed", account.confirmed).field("blocked", account.blocked);
   json.field("closed", account.closed).field("createdAt", iso_time(account.created_at));
+}
+
+Response mail_is_off() {
+  return error_response(409, code::mail_disabled, "This shop sends no mail. Contact its operator");
+}
+
+Response link_is_invalid() {
+  return field_error(code::invalid_link,
+                     "This link is incomplete, has expired or was already used. Request a new one",
+                     "token");
 }
 
 }  // namespace usher::http

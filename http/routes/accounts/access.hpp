@@ -48,4 +48,14 @@ void write_account_fields(JsonWriter& json, const Account::State& account);
                                                                              AuditAction action,
                                                                              std::string target);
 
+// For an action that others may take too, or that needs no reason. It records nothing for them, nor
+// below cluster version 13.
+[[nodiscard]] asio::awaitable<std::optional<Response>> audit_operator(Context& context,
+                                                                      const Request& request,
+                                                                      AuditAction action,
+                                                                      std::string target);
+
+[[nodiscard]] Response mail_is_off();
+[[nodiscard]] Response link_is_invalid();
+
 }  // namespace usher::http

@@ -16,16 +16,6 @@ namespace usher::http {
 namespace password_routes {
 namespace {
 
-Response mail_is_off() {
-  return error_response(409, code::mail_disabled, "This shop sends no mail. Contact its operator");
-}
-
-Response link_is_invalid() {
-  return field_error(code::invalid_link,
-                     "This link is incomplete, has expired or was already used. Request a new one",
-                     "token");
-}
-
 asio::awaitable<tl::expected<AccountRow, Response>> linked_account(Context& context,
                                                                    const JsonBody& body,
                                                                    MailKind purpose) {

@@ -20,6 +20,7 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/problem.hpp"
@@ -161,7 +162,9 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
                              client_key(request.client), credentials->password);
     const auto hash = co_await std::move(hashing);
     if (!hash) co_return problem(hash.error());
-    const Account::SignUp wanted{user, credentials->email, *hash};
+    Account::SignUp wanted{user, credentials->email, *hash};
+    if (const Language language = language_of(request); !language.tag().empty())
+      wanted.language = language.tag();
     auto asking = result_of(open_account(context.call_by({}), credentials->account, wanted));
     const auto account = co_await std::move(asking);
     if (account) {
@@ -218,7 +221,13 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
     const auto verified = co_await std::move(verifying);
     if (!verified) co_return problem(verified.error());
     if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-    if (*verified) co_return begin_session(context, 200, account->state);
+    if (!*verified) continue;
+    // Nobody waits for this, because the next sign-in tries again.
+    if (const Language language = language_of(request);
+        !account->state.language && !language.tag().empty())
+      market.accounts.ask(account->id, Account::SetLanguage{language.tag()}, context.ask_options(),
+                          [](const auto&) {});
+    co_return begin_session(context, 200, account->state);
   }
   co_return error_response(400, code::invalid_credentials, "Invalid credentials");
 }

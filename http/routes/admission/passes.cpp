@@ -49,7 +49,7 @@ asio::awaitable<Response> render(Context& context, std::vector<Pass> passes, Sha
 
 // GET /api/orders/:id/tickets  ->  200 | 401 | 404 | 503
 asio::awaitable<Response> list_of_order(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto id = OrderId::parse(request.path_param("id"));
@@ -111,7 +111,7 @@ asio::awaitable<tl::expected<Holding, Response>> holding_of(Context& context,
                                                             const Request& request) {
   auto body = parse_admission_body(context, request);
   if (!body) co_return tl::unexpected{problem(body.error())};
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return tl::unexpected{session.error()};
   const auto id = TicketId::parse(request.path_param("id"));
@@ -173,7 +173,7 @@ asio::awaitable<Response> reissue(Context& context, const Request& request, cons
 // one.
 asio::awaitable<Response> replay_pass(std::optional<CodeId> code, Context& context,
                                       const Request& request) {
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const TicketId id = TicketId::parse(request.path_param("id")).value();
@@ -241,6 +241,16 @@ asio::awaitable<Response> transfer(Context& context, const Request& request) {
         400, code::address_unconfirmed,
         "The recipient's address is not confirmed, and this shop sends no mail to confirm it");
   auto changing = reissue(context, request, *holding, recipient->state->user);
+  co_return co_await std::move(changing);
+}
+
+// DELETE /api/tickets/:id/gift  ->  200 | 401 | 404 | 503
+asio::awaitable<Response> withdraw_gift(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  auto changing =
+      change(context, request, *holding, Ticket::OfferGift{holding->claimant, std::nullopt});
   co_return co_await std::move(changing);
 }
 
@@ -335,6 +345,8 @@ void add_pass_routes(Routes& routes) {
       .on("POST", "/api/tickets/:id/resale", pass_routes::offer_resale, Conditions::judged,
           as_held_now)
       .on("DELETE", "/api/tickets/:id/resale", pass_routes::end_resale, Conditions::judged,
+          as_held_now)
+      .on("DELETE", "/api/tickets/:id/gift", pass_routes::withdraw_gift, Conditions::judged,
           as_held_now)
       .on("PUT", "/api/tickets/:id/resale-cap", pass_routes::put_cap, Conditions::judged);
 }

@@ -5,6 +5,7 @@
 #include "actors/market/sales/order_service.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
@@ -35,7 +36,7 @@ Task<UserId> holder_for(Invocation call, TicketId) { co_return user_of(call); }
 //   ->  200 | 401 | 403 | 404 | 409 | 429 | 503
 template <class AnId>
 asio::awaitable<Response> download(Context& context, const Request& request) {
-  auto asking = user_or_key(context, request);
+  auto asking = any_caller(context, request);
   const auto caller = co_await std::move(asking);
   if (!caller) co_return caller.error();
   const auto id = AnId::parse(request.path_param("id"));
@@ -44,8 +45,8 @@ asio::awaitable<Response> download(Context& context, const Request& request) {
   auto finding = result_of(holder_for(context.call_by(*caller), *id));
   const auto holder = co_await std::move(finding);
   if (!holder) co_return problem(holder.error());
-  auto reading =
-      result_of(printable_tickets(context.call_by(*holder), *id, context.options.currency()));
+  auto reading = result_of(printable_tickets(context.call_by(*holder), *id,
+                                             context.options.currency(), language_of(request)));
   auto tickets = co_await std::move(reading);
   if (!tickets) co_return problem(tickets.error());
   if (tickets->empty())

@@ -6,6 +6,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/page_head.hpp"
@@ -37,18 +38,11 @@ void write_found(JsonWriter& json, const OrderRow& row, const Addresses& address
   json.end_object();
 }
 
-// POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
-// It changes nothing. It is a POST so that no name or address is in a log.
-asio::awaitable<Response> search(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::view_sale);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+asio::awaitable<Response> found_orders(Context& context, const Request& request, UserId seller) {
   const auto wanted = read_order_search(request.body);
   if (!wanted) co_return problem(wanted.error());
   const Invocation call = context.call_by({});
-  auto searching = result_of(search_orders(call, *seller, wanted->text, wanted->show));
+  auto searching = result_of(search_orders(call, seller, wanted->text, wanted->show));
   const auto rows = co_await std::move(searching);
   if (!rows) co_return problem(rows.error());
   std::set<UserId> buyers;
@@ -62,6 +56,27 @@ asio::awaitable<Response> search(Context& context, const Request& request) {
     write_found(json, row, *addresses, shows, context.options.currency());
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(*rows, write); }));
+}
+
+// POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
+// It changes nothing. It is a POST so that no name or address is in a log.
+asio::awaitable<Response> search(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = seller_for(context, request, Action::view_sale);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  auto searching = found_orders(context, request, *seller);
+  co_return co_await std::move(searching);
+}
+
+// POST /api/admin/orders/search {text, showId?, reason}  ->  200 | 400 | 401 | 503
+asio::awaitable<Response> search_all(Context& context, const Request& request) {
+  auto auditing = refuse_unless_audited(context, request, AuditAction::search_orders, {});
+  const auto refusal = co_await std::move(auditing);
+  if (refusal) co_return *refusal;
+  auto searching = found_orders(context, request, {});
+  co_return co_await std::move(searching);
 }
 
 Response messages_response(const Context& context, int status, const Show::State& show) {
@@ -150,6 +165,7 @@ asio::awaitable<Response> preview_message(Context& context, const Request& reque
 void add_audience_routes(Routes& routes) {
   using namespace audience_routes;
   routes.on("POST", "/api/seller/orders/search", search, harmless_repeats)
+      .on("POST", "/api/admin/orders/search", search_all, harmless_repeats)
       .on("GET", "/api/shows/:id/messages", list_messages)
       .on("POST", "/api/shows/:id/messages", post_message, replayed_by(post_message))
       .on("POST", "/api/shows/:id/messages/preview", preview_message, harmless_repeats);

@@ -3,8 +3,8 @@
 
 #include <utility>
 
+#include "actors/market/audience/contacts.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/sealing.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -12,12 +12,14 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/requests/order_request.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/codes/typed_code.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/invoices/period.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sales/placing.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/audience/cash_report.hpp"
@@ -36,17 +38,6 @@ std::optional<Response> refuse_address(Context& context, const UserId& seller,
   if (contact.email.empty()) return std::nullopt;
   const auto wait_s = context.guest_addresses.refuse(seller.text, context.steady_now());
   return wait_s ? std::optional{too_many_requests(*wait_s)} : std::nullopt;
-}
-
-// A fingerprint is stored for good, so the contact enters it only as a keyed hash.
-Parts sale_fingerprint(const Context& context, const OrderRequest& wanted,
-                       const AtCounter& counter) {
-  Parts parts = order_fingerprint(wanted);
-  parts.emplace_back(name_of(counter.sale.tender));
-  const Contact& contact = counter.contact;
-  for (const std::string* text : {&contact.name, &contact.email, &contact.address, &contact.tax_id})
-    parts.push_back(hmac_of(context.options.auth.key, *text));
-  return parts;
 }
 
 // POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
@@ -71,9 +62,10 @@ asio::awaitable<Response> post_sale(Context& context, const Request& request) {
   if (!show) co_return problem(show.error());
   if (auto refusal = refuse_address(context, show->seller, counter->contact)) co_return *refusal;
 
-  const auto once =
-      once_of(*key, request, caller->user.value_or(show->seller).text, "POST /api/box-office/sales",
-              sale_fingerprint(context, *wanted, *counter), context.deadline());
+  Parts asked = order_fingerprint(context, *wanted, counter->contact);
+  asked.emplace_back(name_of(counter->sale.tender));
+  const auto once = once_of(*key, request, caller->user.value_or(show->seller).text,
+                            "POST /api/box-office/sales", asked, context.deadline());
   Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms,
                     scoped_to(id.slot(), *key, once)};
   if (!checkout.wanted.code.empty()) {
@@ -123,6 +115,11 @@ asio::awaitable<Response> change_contact(Context& context, const Request& reques
   if (!contact) co_return problem(contact.error());
   if (sale->order.state->counter())
     if (auto refusal = refuse_address(context, sale->seller, *contact)) co_return *refusal;
+  if (*contact == Contact{}) {
+    auto auditing = audit_operator(context, request, AuditAction::erase_contact, sale->id.hex());
+    const auto unaudited = co_await std::move(auditing);
+    if (unaudited) co_return *unaudited;
+  }
   auto setting = result_of(set_contact(context.call_by(sale->caller), sale->id, *contact));
   const auto order = co_await std::move(setting);
   if (!order) co_return problem(order.error());

@@ -217,7 +217,15 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
                "release_payout",
                "accept_opening",
                "close_account",
-               "approve_organisation"};
+               "approve_organisation",
+               "refund",
+               "void_tickets",
+               "relist",
+               "correct_address",
+               "resend_tickets",
+               "erase_contact",
+               "search_orders",
+               "change_identity"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
@@ -253,6 +261,18 @@ asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
 
   auto recording =
       moderation_routes::record(context, request, action, std::move(target), given->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+  co_return std::nullopt;
+}
+
+asio::awaitable<std::optional<Response>> audit_operator(Context& context, const Request& request,
+                                                        AuditAction action, std::string target) {
+  if (!is_operator(context.options.auth, request) || !all_nodes_read_release_0_4())
+    co_return std::nullopt;
+  const auto given = moderation_routes::read_action(context, request);
+  auto recording = moderation_routes::record(context, request, action, std::move(target),
+                                             given ? given->reason : "");
   const auto recorded = co_await std::move(recording);
   if (!recorded) co_return problem(recorded.error());
   co_return std::nullopt;

@@ -4,6 +4,7 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
+#include "http/views/mail_view.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -12,24 +13,6 @@ namespace {
 
 constexpr std::size_t shown_mails_max = 20;  // of each lane, and of failed mail
 constexpr std::string_view failed_path = "/api/admin/mail/failed";
-
-void write_mails(JsonWriter& json, const std::vector<MailRow>& rows, TimeMs now) {
-  json.array(rows, [now](JsonWriter& out, const MailRow& row) {
-    const Mail::State& mail = row.state;
-    out.begin_object().field("id", row.id.hex()).field("kind", usher::name_of(mail.request.kind));
-    out.field("userId", mail.request.to.text).field("queuedAt", iso_time(mail.queued_at));
-    if (!mail.request.about.empty())
-      out.field("about", mail.request.about).field("title", mail.request.title);
-    out.field("attempts", mail.attempts);
-    if (!mail.error.empty()) out.field("error", mail.error);
-    if (mail.failed_at) {
-      out.field("outcome", usher::name_of(*mail.outcome))
-          .field("failedAt", iso_time(*mail.failed_at));
-      out.field("canResend", mail.can_be_resent(now));
-    }
-    out.end_object();
-  });
-}
 
 // GET /api/admin/mail  ->  200 | 401 | 503
 asio::awaitable<Response> view_outbox(Context& context, const Request& request) {

@@ -9,6 +9,7 @@
 #include "http/routes/downloads.hpp"
 #include "http/routes/invoices/period.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/invoices/invoice_view.hpp"
@@ -164,9 +165,9 @@ asio::awaitable<Response> download_document(Context& context, const Request& req
   if (auto refusal = refuse_download(context, sale->caller)) co_return *std::move(refusal);
   const Document* document = document_at(*sale->order.state, request.path_param("position"));
   if (!document) co_return not_found();
-  auto printing =
-      pdf_download(context, sale->caller, printed(*document, context.options.currency()),
-                   file_name_of(*document));
+  auto printing = pdf_download(context, sale->caller,
+                               printed(*document, context.options.currency(), language_of(request)),
+                               file_name_of(*document));
   co_return co_await std::move(printing);
 }
 

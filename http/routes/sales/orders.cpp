@@ -10,14 +10,13 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
-#include "http/routes/codes/typed_code.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
+#include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
-#include "http/routes/shows/waiting_room.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
@@ -100,18 +99,10 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
                               once_of(*key, request, session->user.text, "POST /api/orders",
                                       order_fingerprint(*wanted), context.deadline()));
   Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms, once};
-  checkout.queue_token = queue_token(request, checkout.wanted.show_id());
   checkout.wants_whole_order = !body->find("ticketId");  // the answer must have `tickets`
-  if (!checkout.wanted.code.empty()) {
-    auto finding = typed_code(context, request, session->user, checkout.wanted.show_id(),
-                              checkout.wanted.code);
-    auto found = co_await std::move(finding);
-    if (!found) co_return found.error();
-    checkout.code = *std::move(found);
-  }
-  auto placing = result_of(place_order(context.call_by(session->user), std::move(checkout)));
+  auto placing = place_as(context, request, *body, session->user, std::move(checkout));
   const auto placed = co_await std::move(placing);
-  if (!placed) co_return problem(placed.error());
+  if (!placed) co_return placed.error();
   if (const auto* order = std::get_if<Seen<Order>>(&placed->order)) {
     auto answering = order_response(context, 201, placed->id, *order);
     co_return co_await std::move(answering);
@@ -132,7 +123,7 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
 
 // GET /api/orders/:id  ->  200 | 401 | 404 | 503
 asio::awaitable<Response> get_order(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto id = OrderId::parse(request.path_param("id"));
@@ -148,7 +139,7 @@ asio::awaitable<Response> get_order(Context& context, const Request& request) {
 // GET /api/orders/:id/history?limit&after  ->  200 | 400 | 401 | 404 | 503
 asio::awaitable<Response> get_order_history(Context& context, const Request& request) {
   Market& market = context.market;
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto page = read_history_page(request, context.options.pages);
@@ -188,7 +179,7 @@ asio::awaitable<bool> is_cancelled(Context& context, OrderId id, UserId buyer) {
 
 // DELETE /api/orders/:id  ->  204 | 400 | 401 | 404 | 412 | 503
 asio::awaitable<Response> delete_order(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto conditions = conditions_of(request, context.history());

@@ -15,7 +15,7 @@ asio::awaitable<Answered<Seen<Order>>> sync_payment(Context& context, PaymentLoc
 
 asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context,
                                                                 const Request& request) {
-  auto asking_who = caller_or_operator(context, request);
+  auto asking_who = any_caller(context, request);
   const auto known = co_await std::move(asking_who);
   if (!known) co_return tl::unexpected{known.error()};
   Principal caller = *known;

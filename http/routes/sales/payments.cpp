@@ -12,6 +12,7 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 #include "service/ask.hpp"
@@ -43,13 +44,16 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   Market& market = context.market;
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
+  auto asking_who = user_or_guest(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto payment = validate_payment(*body, context.options.validation);
   if (!payment) co_return problem(payment.error());
   auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
+  auto reading_terms = terms_in(context, *body);
+  const auto terms = co_await std::move(reading_terms);
+  if (!terms) co_return terms.error();
 
   const auto once = scoped_to(payment->order.slot(), *key,
                               once_of(*key, request, session->user.text, "POST /api/payments",
@@ -61,8 +65,12 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   if (!claim) co_return problem(claim.error());
   const PaymentId id{claim->id};
 
-  PaymentAttempt attempt{payment->order, id, payment->token, client_key(request.client),
-                         context.options.payment_wait_ms};
+  PaymentAttempt attempt{payment->order,
+                         id,
+                         payment->token,
+                         client_key(request.client),
+                         context.options.payment_wait_ms,
+                         *terms};
   end_turn(request);
   auto paying = result_of(pay_order(context.call_by(session->user), std::move(attempt)));
   const auto order = co_await std::move(paying);

@@ -12,6 +12,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/refund_request.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -52,7 +53,7 @@ struct Refunder {
 // The use cases decide this too. Asking early puts 401 before the errors of the body.
 asio::awaitable<tl::expected<Refunder, Response>> refunder_of(Context& context,
                                                               const Request& request) {
-  auto asking_who = caller_or_operator(context, request);
+  auto asking_who = any_caller(context, request);
   const auto known = co_await std::move(asking_who);
   if (!known) co_return tl::unexpected{known.error()};
   const auto id = OrderId::parse(request.path_param("id"));
@@ -95,6 +96,11 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   refund->id = RefundId{claim->id};
+  if (!claim->is_repeat) {
+    auto auditing = audit_operator(context, request, AuditAction::refund, sale->order.hex());
+    const auto unaudited = co_await std::move(auditing);
+    if (unaudited) co_return *unaudited;
+  }
   end_turn(request);
   const auto use_case = sale->is_holder ? give_back : refund_order;
   auto refunding = result_of(use_case(context.call_by(sale->caller), sale->order, *refund));
@@ -119,6 +125,11 @@ asio::awaitable<Response> change_tickets(decltype(&read_void_request) read, Cont
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   wanted->id = RefundId{context.market.ids.new_payment_id(sale->id.slot()).bytes()};
   if (!sale->caller.is_operator) wanted->seller = sale->seller;
+  auto auditing = audit_operator(
+      context, request, wanted->only_relists ? AuditAction::relist : AuditAction::void_tickets,
+      sale->id.hex());
+  const auto unaudited = co_await std::move(auditing);
+  if (unaudited) co_return *unaudited;
   auto voiding = result_of(refund_order(context.call_by(sale->caller), sale->id, *wanted));
   const auto order = co_await std::move(voiding);
   if (!order) co_return problem(order.error());

@@ -9,44 +9,15 @@
 #include "http/requests/shows/picture_import.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"
+#include "http/views/shows/picture_problem.hpp"
 
 namespace usher::http {
 namespace picture_routes {
 namespace {
 
 constexpr std::size_t cache_bytes_max = std::size_t{32} * 1024 * 1024;
-// On each node. Every picture stays in the journal.
-constexpr RateLimit uploads_per_seller{.per_second = 1.0 / 30, .burst = 40};
-constexpr std::size_t limited_sellers_max = 65'536;
 
 using Cache = SharedReads<PictureFiles>;
-
-Response refusal_for(PictureFault fault) {
-  switch (fault) {
-    case PictureFault::too_many_bytes:
-      return error_response(
-          413, code::picture_too_large,
-          "A picture can have at most " + std::to_string(picture_upload_mib_max) + " MiB");
-    case PictureFault::too_many_pixels:
-      return error_response(
-          413, code::picture_too_large,
-          "A picture can have at most " + std::to_string(picture_megapixels_max) + " megapixels");
-    case PictureFault::too_slow:
-      return error_response(413, code::picture_too_large,
-                            "The picture took too long to convert. Send a smaller one");
-    case PictureFault::unknown_format:
-      return error_response(415, code::invalid_picture,
-                            "Send a JPEG, PNG or WebP file as the body");
-    case PictureFault::unreadable:
-      return error_response(400, code::invalid_picture,
-                            "The picture is damaged or incomplete, or needs too much memory. Save "
-                            "it again as a JPEG file");
-    case PictureFault::no_converter:
-      break;
-  }
-  return error_response(501, code::pictures_unavailable,
-                        "This node cannot run vips. Its operator must install libvips-tools");
-}
 
 asio::awaitable<Response> set_picture(PlanOwner owner, Context& context, const Request& request,
                                       ShowId id, Show::Command command) {
@@ -64,15 +35,14 @@ Show::SetPicture command_for(const PlanOwner& owner, const FoundShow& show, Pict
 }
 
 // PUT /api/{shows,productions}/:id/picture  ->  200 | 400 | 401 | 403 | 404 | 413 | 415 | 429 | 503
-asio::awaitable<Response> put_picture(std::shared_ptr<RateLimiter> uploads, PlanOwner owner,
-                                      Context& context, const Request& request) {
+asio::awaitable<Response> put_picture(PlanOwner owner, Context& context, const Request& request) {
   auto finding = owner.own(context, request, Action::manage_show);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   if (const auto plausible = check_picture(request.body); !plausible)
-    co_return refusal_for(plausible.error());
+    co_return picture_problem(plausible.error());
   const std::string& seller = show->state->seller.text;
-  if (const auto wait_s = uploads->refuse(seller, context.steady_now()))
+  if (const auto wait_s = context.pictures.refuse(seller, context.steady_now()))
     co_return too_many_requests(*wait_s);
 
   // The worker may outlive the request.
@@ -83,7 +53,7 @@ asio::awaitable<Response> put_picture(std::shared_ptr<RateLimiter> uploads, Plan
                 [files, upload] { *files = import_picture(*upload); });
   const auto converted = co_await std::move(converting);
   if (!converted) co_return problem(converted.error());
-  if (!*files) co_return refusal_for(files->error());
+  if (!*files) co_return picture_problem(files->error());
   auto storing =
       set_picture(owner, context, request, show->id, command_for(owner, *show, std::move(**files)));
   co_return co_await std::move(storing);
@@ -145,10 +115,9 @@ void add_picture_routes(Routes& routes) {
   using namespace picture_routes;
   const auto cache =
       std::make_shared<Cache>(std::numeric_limits<DurationMs>::max(), cache_bytes_max);
-  const auto uploads = std::make_shared<RateLimiter>(uploads_per_seller, limited_sellers_max);
   const auto add = [&](std::string_view path, const PlanOwner& owner) {
     routes.on("GET", path, std::bind_front(get_picture, cache, owner))
-        .on("PUT", path, std::bind_front(put_picture, uploads, owner), replayed_by(owner.get))
+        .on("PUT", path, std::bind_front(put_picture, owner), replayed_by(owner.get))
         .on("DELETE", path, std::bind_front(delete_picture, owner), replayed_by(owner.get));
   };
   add("/api/shows/:id/picture", of_show);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/shows/time_faults.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -199,7 +200,11 @@ asio::awaitable<Response> get_show(Context& context, const Request& request) {
 
 Response show_problem(const Refusal& refusal) {
   if (!is(refusal, Rejection::invalid_show) || refusal.detail.empty()) return problem(refusal);
-  return error_response(400, code::invalid_show, refusal.detail);
+  Complaint complaint{code::invalid_show, refusal.detail};
+  if (refusal.detail == time_faults::end) complaint.field = "endsAt";
+  if (refusal.detail == time_faults::doors) complaint.field = "doorsAt";
+  if (refusal.detail == time_faults::sale) complaint.field = "saleOpensAt";
+  return problem(Complaints{std::move(complaint)});
 }
 
 std::string show_page_url(const Context& context, const Request& request, const ShowId& id) {

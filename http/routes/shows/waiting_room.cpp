@@ -45,7 +45,7 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
 
 // POST (join), GET (poll) and DELETE (leave) /api/shows/:id/queue  ->  200 | 401 | 404 | 503
 asio::awaitable<Response> queue(RoomAction action, Context& context, const Request& request) {
-  auto asking = signed_in(context, request);
+  auto asking = user_or_visitor(context, request);
   const auto session = co_await std::move(asking);
   if (!session) co_return session.error();
   const auto id = ShowId::parse(request.path_param("id"));

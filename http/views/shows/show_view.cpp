@@ -127,6 +127,7 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
   const Show::Details& details = show.details;
   json.field("limitPerBuyer", unless_zero(details.limit_per_buyer));
   json.field("waitingRoom", unless_zero(details.waiting_room));
+  if (details.needs_account) json.field("needsAccount", true);
   json.field("offerMinutes", details.offer_ms / 60'000);
   json.field("resaleCapPercent", details.resale_cap_percent);
   write_pricing(json, view);

@@ -24,6 +24,13 @@ Task<Seen<Account>> set_blocked(Shop& shop, const Person& person, Account::Chang
                           Account::Command{Account::Update{person.id, change}});
 }
 
+Task<Seen<Account>> move_account(Invocation call, Email address) {
+  const auto account =
+      co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
+  if (!account) co_return tl::unexpected{account.error()};
+  co_return co_await change_address(call, *account, address, address.text);
+}
+
 }  // namespace
 
 Story sign_everybody_up(Shop& shop) {
@@ -32,6 +39,29 @@ Story sign_everybody_up(Shop& shop) {
     shop.people.push_back({{shop.new_id<OrderId>(slot_of_text(email.text)).hex()}, email});
   }
   for (const Person& person : shop.people) shop.client.start(sign_up(shop, person));
+  co_return Done{};
+}
+
+// Two people want the same address. At most one gets it, and signs in with it.
+Story change_an_address(Shop& shop) {
+  const std::size_t first = shop.dice.below(person_count / 2) * 2;
+  const Email address{"pair" + std::to_string(first) + "@example.com"};
+  const auto try_as = [](Shop& in, UserId user, Email wanted) -> Story {
+    co_await in.client.call(user, move_account, wanted);
+    co_return Done{};
+  };
+  Story race = shop.client.both(try_as(shop, shop.people[first].id, address),
+                                try_as(shop, shop.people[first + 1].id, address));
+  co_await race;
+  for (std::size_t i = first; i < first + 2; ++i) {
+    const Person& person = shop.people[i];
+    const auto old = co_await shop.client.call(person.id, find_account, person.email);
+    if (old) continue;
+    const auto found = co_await shop.client.call(person.id, find_account, address);
+    shop.expect(!person.is_active || (found && found->state.user == person.id), "accounts",
+                person.email.text + " is found under neither address");
+    shop.count("address changed");
+  }
   co_return Done{};
 }
 

@@ -22,7 +22,8 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
   });
   const Dispute* dispute = latest_dispute(shop, sale);
   const bool is_decided = !dispute || dispute->status > Dispute::Status::open;
-  std::vector<Choice> choices{{come_to_the_door, 4}, {transfer_ticket, 4}};
+  std::vector<Choice> choices{{come_to_the_door, 4}, {transfer_ticket, 2}, {give_by_link, 2}};
+  if (order_of_guest(sale.buyer)) choices.push_back({add_to_account, 12});
   if (dispute && dispute->status != Dispute::Status::won) choices.push_back({decide_dispute, 12});
   if (is_owed) choices.push_back({press_for_debt, 6});
   if (sale.is_cancelled() && is_decided) choices.push_back({open_dispute, 1});
@@ -34,6 +35,7 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
                                  {void_tickets, 1},
                                  {move_seat, 2},
                                  {release_early, 1}});
+  if (std::ranges::any_of(sale.lines, &Line::has_ended)) choices.push_back({relist_ticket, 8});
   const std::size_t risk = family.size() > 1 ? 3 : 1;
   if (is_decided)
     choices.insert(choices.end(), {{open_dispute, 3 * risk}, {refund_in_dashboard, risk}});

@@ -1,14 +1,33 @@
 // The door, and gifts.
+#include "actors/market/admission/gifts.hpp"
 #include "actors/market/admission/undo_admission.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
 
+bool can_act(Shop& shop, const UserId& holder) {
+  return order_of_guest(holder) || shop.person(holder).is_active;
+}
+
+Story take_gift(Shop& shop, UserId to, GiftId gift) {
+  co_await shop.client.call(to, accept_gift, gift);
+  co_return Done{};
+}
+
+Story withdraw_gift(Shop& shop, const Seat& seat, DurationMs after_ms, bool& is_withdrawn) {
+  co_await shop.client.sleep(after_ms);
+  const Ticket::Command withdraw = Ticket::OfferGift{{seat.holder}, std::nullopt};
+  const auto kept =
+      co_await shop.client.call(seat.holder, request::change_ticket, seat.ticket, withdraw);
+  is_withdrawn = kept.has_value();
+  co_return Done{};
+}
+
 Story give(Shop& shop, Seat& seat) {
   const UserId from = seat.holder;
   const UserId to = shop.any_person().id;
-  if (!shop.person(from).is_active) co_return Done{};
+  if (!can_act(shop, from)) co_return Done{};
   Sale& sale = *seat.chain.back();
   const auto code = shop.new_id<CodeId>();
   const Ticket::Command reissue = Ticket::Reissue{{from, sale.id}, to, code};
@@ -84,6 +103,32 @@ Story transfer_ticket(Shop& shop, Sale& sale) {
   co_await race;
   shop.expect(!seat.is_used || code == seat.codes.back(), "door",
               "a used ticket changed hands" + shop.notes[sale.first().id]);
+  co_return Done{};
+}
+
+// The giver withdraws it at about the same time. If that is acknowledged, the giver keeps the
+// ticket.
+Story give_by_link(Shop& shop, Sale& sale) {
+  Seat& seat = *any_line(shop, sale).seat;
+  const UserId to = shop.any_person().id;
+  if (!can_act(shop, seat.holder) || !can_act(shop, to) || !JudgesBooks::admits(seat))
+    co_return Done{};
+  const auto gift = shop.new_id<GiftId>();
+  const std::vector<TicketId> tickets(1, seat.ticket);
+  const std::string email = "friend@example.com";
+  const auto offered = co_await shop.client.call(seat.holder, offer_gift, gift, tickets, email);
+  if (!offered) co_return Done{};
+  bool is_withdrawn = false;
+  Story race = shop.client.both(
+      take_gift(shop, to, gift),
+      withdraw_gift(shop, seat, shop.dice.one_in(3) ? 0 : shop.dice.between(0, 400), is_withdrawn));
+  co_await race;
+  shop.count(is_withdrawn ? "gift withdrawn" : "gift accepted");
+  if (is_withdrawn) co_return Done{};
+  seat.holder = to;
+  seat.codes.emplace_back();
+  shop.note(sale, "ticket " + seat.ticket.hex() + " given by a link");
+  ++shop.books.mails[{MailKind::transfer_received, to, seat.ticket.hex()}];
   co_return Done{};
 }
 

@@ -13,6 +13,7 @@ inline constexpr std::uint32_t seat_count = 24;
 Story sign_everybody_up(Shop& shop);
 Story block_somebody(Shop& shop);  // until later, or until unblock()
 Story unblock(Shop& shop, Person& person);
+Story change_an_address(Shop& shop);
 Story close_an_account(Shop& shop);
 
 // ---- sellers.cpp
@@ -91,6 +92,7 @@ Story play(Shop& shop, Sale& sale, Episode episode);
 // ---- refunds.cpp
 Story refund_tickets(Shop& shop, Sale& sale);
 Story refund_amount(Shop& shop, Sale& sale);
+Story relist_ticket(Shop& shop, Sale& sale);
 Story void_tickets(Shop& shop, Sale& sale);
 Story refund_at_the_door(Shop& shop, Sale& sale);
 Story press_for_debt(Shop& shop, Sale& sale);
@@ -111,10 +113,15 @@ Story tell_shop(Shop& shop, Sale& sale, SyncTopic topic);
 
 // ---- holders.cpp and resales.cpp
 Story come_to_the_door(Shop& shop, Sale& sale);
+Story give_by_link(Shop& shop, Sale& sale);
 Story transfer_ticket(Shop& shop, Sale& sale);
 Story scan(Shop& shop, Seat& seat, CodeId code);
 Story take_scan_back(Shop& shop, const Seat& seat);  // leaves the books to the caller
 Story resell(Shop& shop, Sale& sale);
 [[nodiscard]] Line& any_line(Shop& shop, Sale& sale);
+
+// ---- guests.cpp
+Story shop_as_guest(Shop& shop);
+Story add_to_account(Shop& shop, Sale& sale);
 
 }  // namespace usher::sim::shop

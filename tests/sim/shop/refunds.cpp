@@ -123,6 +123,21 @@ Story void_tickets(Shop& shop, Sale& sale) {
   co_return Done{};
 }
 
+Story relist_ticket(Shop& shop, Sale& sale) {
+  Line& line = any_line(shop, sale);
+  RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
+  request.only_relists = true;
+  const Principal caller = caller_of(request);
+  const auto order = co_await shop.client.call(caller, refund_order, sale.id, request);
+  if (!order) co_return Done{};
+  shop.note(sale, "ticket " + line.ticket.hex() + " put back on sale");
+  shop.expect(line.has_ended && !line.seat->is_used, "tickets",
+              "a valid or used ticket went on sale" + shop.notes[sale.first().id]);
+  shop.count("void ticket relisted");
+  if (!line.is_voided) line.is_passed_on = true;
+  co_return Done{};
+}
+
 // If both succeed, the scan came first. It cannot have if the gateway already had the refund.
 Story refund_at_the_door(Shop& shop, Sale& sale) {
   Line& line = any_line(shop, sale);

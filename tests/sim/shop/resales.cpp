@@ -84,7 +84,8 @@ Story resell(Shop& shop, Sale& any) {
   Sale& sale = *seat.chain.back();
   Line& line = sale.line_of(seat.ticket);
   const bool by_payout = shop.books.mode != PayoutMode::off;
-  if (!JudgesBooks::admits(seat) || line.price == 0 || !shop.person(seat.holder).is_active)
+  if (!JudgesBooks::admits(seat) || line.price == 0 || order_of_guest(seat.holder) ||
+      !shop.person(seat.holder).is_active)
     co_return Done{};
   if (line.asking_price == 0)
     line.asking_price = shop.dice.between(line.price / 2 + 1, line.price * (by_payout ? 3 : 2) / 2);

@@ -34,9 +34,10 @@ const std::vector<std::string> counted_cases{
     "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
     "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",
     // refunds
-    "whole refund", "ticket refunded", "amount refunded", "voided", "relisted", "not relisted",
-    "refund_too_large", "refund bounced", "refund waits for funds", "refund not covered",
-    "debt advanced", "paid by hand",
+    "ordered by a guest", "order claimed", "gift accepted", "gift withdrawn", "address changed",
+    "void ticket relisted", "whole refund", "ticket refunded", "amount refunded", "voided",
+    "relisted", "not relisted", "refund_too_large", "refund bounced", "refund waits for funds",
+    "refund not covered", "debt advanced", "paid by hand",
     // disputes
     "dispute lost", "dispute partly lost", "dispute won", "won on appeal", "payment_disputed",
     "late win owed to the buyer", "covered by a resale", "dashboard refund",

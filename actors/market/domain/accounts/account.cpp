@@ -12,9 +12,43 @@ Account::Decision handle(const Account::State* account, const Account::SignUp& s
   if (!sign_up.registration)
     return Accepted<Account::Event, Account::Effect>{
         {Account::SignedUp{sign_up.user, sign_up.email, sign_up.password_hash, now}}, {}};
-  return Accepted<Account::Event, Account::Effect>{
-      {Account::SignedUp{sign_up.user, {}, {}, now, sign_up.registration->place},
+  Accepted<Account::Event, Account::Effect> accepted{
+      {Account::SignedUp{sign_up.user, {}, {}, now, sign_up.registration->place, sign_up.alias_of},
        Account::DetailsSet{sign_up.registration->address, sign_up.email, sign_up.password_hash}},
+      {}};
+  if (sign_up.language) accepted.events.emplace_back(Account::LanguageSet{*sign_up.language});
+  return accepted;
+}
+
+Account::SignedOut end_of_sessions(const Account::State& account, TimeMs now) {
+  return {account.user, std::max(account.session_version + 1, static_cast<std::uint64_t>(now)),
+          now};
+}
+
+Account::Decision handle(const Account::State* account, const Account::SetLanguage& set, TimeMs) {
+  if (!account || account->closed) return reject(Rejection::not_found);
+  Accepted<Account::Event, Account::Effect> accepted;
+  if (account->language.value_or("") != set.language)
+    accepted.events.emplace_back(Account::LanguageSet{set.language});
+  return accepted;
+}
+
+Account::Decision handle(const Account::State* account, const Account::AddAlias& add, TimeMs) {
+  if (!account || !account->is_active()) return reject(Rejection::not_found);
+  if (!account->can_change_address()) return reject(Rejection::address_not_changeable);
+  return Accepted<Account::Event, Account::Effect>{{Account::AliasAdded{add.alias}}, {}};
+}
+
+Account::Decision handle(const Account::State* account, const Account::ChangeAddress& change,
+                         TimeMs now) {
+  if (!account || !account->is_active()) return reject(Rejection::not_found);
+  if (!account->aliases || account->aliases->back() != change.alias ||
+      change.checked_hash != account->password_hash)
+    return reject(Rejection::stale_version);
+  return Accepted<Account::Event, Account::Effect>{
+      {Account::Updated{Account::Change::change_address, {}, now},
+       Account::DetailsSet{change.address, change.email, account->password_hash},
+       end_of_sessions(*account, now)},
       {}};
 }
 
@@ -63,6 +97,8 @@ bool has_effect(const Account::State& account, Account::Change change, TimeMs no
       return !account.blocked;
     case Account::Change::unblock:
       return account.blocked;
+    case Account::Change::change_address:  // it has its own command
+      return false;
     case Account::Change::set_password:
     case Account::Change::close:
       break;
@@ -95,10 +131,8 @@ Account::Decision handle(const Account::State* account, const Account::Update& u
         Account::DetailsSet{*account->address, account->email, update.new_hash});
   if (is_erasable && update.change == Change::close && !update.grace_ms)
     accepted.events.emplace_back(Account::DetailsErased{now});
-  if (needs_password || update.change == Change::block) {
-    const auto version = std::max(account->session_version + 1, static_cast<std::uint64_t>(now));
-    accepted.events.emplace_back(Account::SignedOut{account->user, version, now});
-  }
+  if (needs_password || update.change == Change::block)
+    accepted.events.emplace_back(end_of_sessions(*account, now));
   return accepted;
 }
 
@@ -128,6 +162,10 @@ void apply(Account::State& account, const Account::Updated& e) {
       return note_link(account.resets_requested, e.at);
     case Account::Change::confirm_address:
       account.confirmed = true;
+      break;
+    case Account::Change::change_address:
+      account.confirmed = true;
+      account.address_changed_at = e.at;
       break;
     case Account::Change::set_password:
       account.password_hash = e.new_hash;
@@ -169,8 +207,17 @@ void apply(Account::State& account, const Account::SignedUp& e) {
   account.email = e.email;
   account.password_hash = e.password_hash;
   account.created_at = e.at;
+  account.alias_of = e.alias_of;
+  account.language.reset();
   account.closed = account.confirmed = false;
   account.closing.reset();
+}
+void apply(Account::State& account, const Account::LanguageSet& e) {
+  account.language = e.language;
+}
+void apply(Account::State& account, const Account::AliasAdded& e) {
+  if (!account.aliases) account.aliases.emplace();
+  account.aliases->push_back(e.alias);
 }
 void apply(Account::State& account, const Account::SignedOut& e) {
   account.session_version = e.session_version;

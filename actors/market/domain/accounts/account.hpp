@@ -46,8 +46,9 @@ struct Account {
   // Each kind of link is mailed at most this often within links_window_ms.
   static constexpr std::size_t links_max = 3;
   static constexpr DurationMs links_window_ms = 3'600'000;
+  static constexpr std::size_t aliases_max = 20;
 
-  // Persisted: never renumber. set_password, block and close also end every session.
+  // Persisted: never renumber. set_password, block, close and change_address end every session.
   enum class Change : std::uint8_t {
     request_confirmation = 1,
     request_reset,
@@ -56,6 +57,7 @@ struct Account {
     block,
     unblock,
     close,
+    change_address,  // needs cluster version 13
   };
 
   // The sender has seen `place` accounts in the address's slot, and none had the address. Each
@@ -70,6 +72,9 @@ struct Account {
     std::string email;          // as it was typed (blanks trimmed), for display
     std::string password_hash;  // self-describing: algorithm, parameters, salt, hash
     AddedField<Registration, 13> registration = {};  // if the user's id names the stream
+    AddedField<std::string, 13> language = {};
+    // An alias is no user. It holds an address in that address's slot for an account elsewhere.
+    AddedField<UserId, 13> alias_of = {};
     bool operator==(const SignUp&) const = default;
   };
   // Ends every session that was given out so far, on all devices. Two clients may ask with sessions
@@ -104,7 +109,28 @@ struct Account {
     ReminderName name = ReminderName::closing;
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<SignUp, SignOut, Update, FinishClosing, Remind>;
+  struct SetLanguage {
+    static constexpr std::uint16_t since = 13;
+    std::string language;
+    bool operator==(const SetLanguage&) const = default;
+  };
+  // Before the alias exists, so that a closing finds it. Only the newest one can become the
+  // address.
+  struct AddAlias {
+    static constexpr std::uint16_t since = 13;
+    UserId alias;
+    bool operator==(const AddAlias&) const = default;
+  };
+  struct ChangeAddress {
+    static constexpr std::uint16_t since = 13;
+    UserId alias;
+    std::string address;  // normalised
+    std::string email;
+    std::string checked_hash;
+    bool operator==(const ChangeAddress&) const = default;
+  };
+  using Command = std::variant<SignUp, SignOut, Update, FinishClosing, Remind, SetLanguage,
+                               AddAlias, ChangeAddress>;
 
   struct SignedUp {
     UserId user;
@@ -112,6 +138,7 @@ struct Account {
     std::string password_hash;
     TimeMs at;
     AddedField<std::uint64_t, 13> place = {};  // then the two texts are in DetailsSet
+    AddedField<UserId, 13> alias_of = {};
     bool operator==(const SignedUp&) const = default;
   };
   struct SignedOut {
@@ -143,8 +170,16 @@ struct Account {
     TimeMs at = 0;
     bool operator==(const ClosingFinished&) const = default;
   };
-  using Event =
-      std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased, ClosingFinished>;
+  struct LanguageSet {
+    std::string language;
+    bool operator==(const LanguageSet&) const = default;
+  };
+  struct AliasAdded {
+    UserId alias;
+    bool operator==(const AliasAdded&) const = default;
+  };
+  using Event = std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased,
+                             ClosingFinished, LanguageSet, AliasAdded>;
 
   struct Closing {
     TimeMs grace_until = 0;
@@ -163,10 +198,18 @@ struct Account {
     bool was_closed = false;  // also after such a sign-up
     std::vector<TimeMs> confirmations_requested = {};  // the last links_max of each
     std::vector<TimeMs> resets_requested = {};
-    AddedField<std::string, 13> address = {};  // normalised, if DetailsSet has given it
-    AddedField<Closing, 13> closing = {};      // from the closing until its last check
+    AddedField<std::string, 13> address = {};   // normalised, if DetailsSet has given it
+    AddedField<Closing, 13> closing = {};       // from the closing until its last check
+    AddedField<std::string, 13> language = {};  // of its mail
+    AddedField<UserId, 13> alias_of = {};
+    AddedField<std::vector<UserId>, 13> aliases = {};  // oldest first; never an empty list
+    AddedField<TimeMs, 13> address_changed_at = {};
     bool operator==(const State&) const = default;
     [[nodiscard]] bool is_active() const { return !blocked && !closed; }
+    // Not while the address names the stream.
+    [[nodiscard]] bool can_change_address() const {
+      return address && (!aliases || aliases->size() < aliases_max);
+    }
   };
 
   struct CheckClosing {  // answered by FinishClosing
@@ -181,7 +224,7 @@ struct Account {
   static std::vector<Reminder> reminders(const State& state);
 };
 
-constexpr Account::Change last_of(Account::Change) { return Account::Change::close; }
+constexpr Account::Change last_of(Account::Change) { return Account::Change::change_address; }
 
 }  // namespace usher
 

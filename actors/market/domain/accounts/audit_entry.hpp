@@ -28,8 +28,16 @@ enum class AuditAction : std::uint8_t {
   accept_opening,
   close_account,
   approve_organisation,
+  refund,
+  void_tickets,
+  relist,
+  correct_address,
+  resend_tickets,
+  erase_contact,
+  search_orders,
+  change_identity,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::approve_organisation; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::change_identity; }
 
 struct AuditEntry {
   using Key = AuditId;

@@ -32,7 +32,11 @@ std::string_view name_of(MailKind kind) {
                                 "ticket_reinstated",
                                 "invitation",
                                 "seats_moved",
-                                "message"};
+                                "message",
+                                "resale_cancelled",
+                                "gift",
+                                "change_address",
+                                "address_notice"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }
@@ -44,6 +48,15 @@ std::string_view name_of(MailOutcome outcome) {
 }
 
 Mail::Decision Mail::decide(const State* state, const Command& command, TimeMs now) {
+  Accepted<Event, Effect> accepted;
+  if (const auto* queue = std::get_if<Queue>(&command)) {
+    if (state) return accepted;
+    Queued queued{queue->request, now};
+    queued.order = queue->order;
+    accepted.events.emplace_back(std::move(queued));
+    if (!queue->address.empty()) accepted.events.emplace_back(AddressSet{queue->address});
+    return accepted;
+  }
   if (!state) return reject(rejections::not_found);
   if (std::holds_alternative<Resend>(command)) {
     if (!state->can_be_resent(now)) return reject(Rejection::mail_not_resendable);
@@ -54,7 +67,9 @@ Mail::Decision Mail::decide(const State* state, const Command& command, TimeMs n
   if (const auto* finish = std::get_if<Finish>(&command)) {
     Finished finished{finish->outcome};
     if (finish->error) finished.failure = Failed{*finish->error, now};
-    return Accepted<Event, Effect>{{std::move(finished)}, {}};
+    accepted.events.emplace_back(std::move(finished));
+    if (state->address) accepted.events.emplace_back(AddressErased{now});
+    return accepted;
   }
   const std::string& error = std::get<Defer>(command).error;
   const DurationMs delay =
@@ -69,6 +84,11 @@ Mail::State Mail::evolve(const State* state, const Event& event) {
   if (const auto* queued = std::get_if<Queued>(&event)) {
     next.request = queued->request;
     next.queued_at = next.due = queued->at;
+    next.order = queued->order;
+  } else if (const auto* set = std::get_if<AddressSet>(&event)) {
+    next.address = set->address;
+  } else if (std::holds_alternative<AddressErased>(event)) {
+    next.address = std::string{};
   } else if (const auto* deferred = std::get_if<Deferred>(&event)) {
     ++next.attempts;
     next.error = deferred->error;
@@ -81,7 +101,7 @@ Mail::State Mail::evolve(const State* state, const Event& event) {
     }
   } else {
     const TimeMs at = std::get<Requeued>(event).at;
-    next = {std::move(next.request), at, at, 0, {}, std::nullopt};
+    next = {std::move(next.request), at, at, 0, {}, std::nullopt, {}, next.order, next.address};
   }
   return next;
 }

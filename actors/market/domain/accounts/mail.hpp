@@ -1,6 +1,6 @@
 // One outgoing mail. It is created in the same append as the event that calls for it
 // (actors/market/outbox/mail_batch.hpp) and stays in the outbox until it has an outcome. It stores
-// no address, link or ticket code: the mailer looks those up when it sends.
+// no link or ticket code, and an address only if no account or order has it.
 #pragma once
 
 #include <cstdint>
@@ -48,14 +48,19 @@ enum class MailKind : std::uint8_t {
   invitation,         // `to` is the organisation: invitation id, title (its name), until
   seats_moved,        // to the holder, with the PDF: order id, title
   message,  // to a holder, from the seller: order id, title, quantity (the message's number)
+  resale_cancelled,  // to the reseller: show id, title, amount
+  // These three go to the mail's own address.
+  gift,            // `to` is the giver: gift id, title, quantity
+  change_address,  // to the new address: until, title (its link's password mark in hex)
+  address_notice,  // to the old one
 };
-constexpr MailKind last_of(MailKind) { return MailKind::message; }
+constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
 [[nodiscard]] constexpr bool is_urgent(MailKind kind) {
   return kind == MailKind::reset_password || kind == MailKind::password_changed ||
-         kind == MailKind::waiting_list_offer;
+         kind == MailKind::waiting_list_offer || kind >= MailKind::change_address;
 }
 
 // It tells a buyer about tickets or money, so the limit per address delays it instead of dropping
@@ -65,7 +70,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::message; }
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
          kind == MailKind::ticket_voided ||
-         (kind >= MailKind::resale_undone && kind != MailKind::invitation);
+         (kind >= MailKind::resale_undone && kind != MailKind::invitation && kind < MailKind::gift);
 }
 
 // Its recipient may have no other copy of the ticket, so it is still sent to a closed account.
@@ -123,11 +128,20 @@ struct Mail {
     static constexpr std::uint16_t since = 13;
     bool operator==(const Resend&) const = default;
   };
-  using Command = std::variant<Defer, Finish, Resend>;
+  // For a mail that no other event calls for. A repeat changes nothing.
+  struct Queue {
+    static constexpr std::uint16_t since = 13;
+    MailRequest request;
+    std::string address = {};  // instead of the user's; it is erased with the outcome
+    std::optional<OrderId> order = {};
+    bool operator==(const Queue&) const = default;
+  };
+  using Command = std::variant<Defer, Finish, Resend, Queue>;
 
   struct Queued {
     MailRequest request;
     TimeMs at = 0;
+    AddedField<OrderId, 13> order = {};  // under which support finds it; in the same slot
     bool operator==(const Queued&) const = default;
   };
   struct Deferred {
@@ -149,7 +163,17 @@ struct Mail {
     TimeMs at = 0;
     bool operator==(const Requeued&) const = default;
   };
-  using Event = std::variant<Queued, Deferred, Finished, Requeued>;
+  struct AddressSet {
+    static constexpr bool is_erasable = true;
+    std::string address;
+    bool operator==(const AddressSet&) const = default;
+  };
+  struct AddressErased {
+    static constexpr bool is_erasing = true;
+    TimeMs at = 0;
+    bool operator==(const AddressErased&) const = default;
+  };
+  using Event = std::variant<Queued, Deferred, Finished, Requeued, AddressSet, AddressErased>;
 
   struct State {
     MailRequest request;
@@ -159,11 +183,13 @@ struct Mail {
     std::string error;
     std::optional<MailOutcome> outcome;
     AddedField<TimeMs, 13> failed_at = {};
+    AddedField<OrderId, 13> order = {};
+    AddedField<std::string, 13> address = {};  // an empty text once it is erased
     bool operator==(const State&) const = default;
 
     // A link or an offer that has expired is of no use to its recipient.
     [[nodiscard]] bool can_be_resent(TimeMs now) const {
-      return (!outcome || failed_at) && (request.until == 0 || now < request.until);
+      return (!outcome || (failed_at && !address)) && (request.until == 0 || now < request.until);
     }
   };
 

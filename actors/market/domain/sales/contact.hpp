@@ -18,6 +18,14 @@ struct Contact {
   bool operator==(const Contact&) const = default;
 };
 
+// What an order keeps of a guest who placed it online, also after it has joined an account.
+struct OnlineGuest {
+  std::string language = {};
+  UserId network = {};  // all guests at one network address, for the limits on unpaid orders
+  TimeMs link_at = 0;   // when its link was last replaced
+  bool operator==(const OnlineGuest&) const = default;
+};
+
 // A buyer without an account is a guest, who is named after the order.
 inline constexpr std::string_view guest_prefix = "guest:";
 
@@ -27,6 +35,13 @@ inline constexpr std::string_view guest_prefix = "guest:";
 [[nodiscard]] inline std::optional<OrderId> order_of_guest(const UserId& user) {
   if (!user.text.starts_with(guest_prefix)) return std::nullopt;
   return OrderId::parse(std::string_view{user.text}.substr(guest_prefix.size()));
+}
+
+// Before there is an order, a guest queues and asks as a visitor with a random id.
+inline constexpr std::string_view visitor_prefix = "visitor:";
+
+[[nodiscard]] inline bool is_visitor(const UserId& user) {
+  return user.text.starts_with(visitor_prefix);
 }
 
 }  // namespace usher

@@ -282,8 +282,8 @@ Order::Decision handle(const Order::State& order, const Order::CallOff&, TimeMs)
 
 template <class Command>
 Order::Decision handle(const Order::State& order, const Command& command, TimeMs now) {
-  if constexpr (requires { decide_records(order, command); })
-    return decide_records(order, command);
+  if constexpr (requires { decide_records(order, command, now); })
+    return decide_records(order, command, now);
   else
     return decide_books(order, command, now);
 }
@@ -423,6 +423,9 @@ void set_off(const Order::State&, const Order::SeatsMoved&, Effects&) {}
 void set_off(const Order::State&, const Order::MessageSent&, Effects&) {}
 void set_off(const Order::State&, const Order::ContactSet&, Effects&) {}
 void set_off(const Order::State&, const Order::ContactErased&, Effects&) {}
+void set_off(const Order::State&, const Order::GuestSet&, Effects&) {}
+void set_off(const Order::State&, const Order::Assigned&, Effects&) {}
+void set_off(const Order::State&, const Order::TermsAccepted&, Effects&) {}
 void set_off(const Order::State&, const Order::DocumentIssued&, Effects&) {}
 
 // ---- events

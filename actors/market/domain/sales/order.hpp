@@ -304,12 +304,29 @@ struct Order {
     Document document;
     bool operator==(const NoteDocument&) const = default;
   };
-  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
-                               Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
-                               NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange, OpenBooks,
-                               NoteCover, NoteStanding, UndoResale, FollowShowEnd, FinishClearing,
-                               Offset, Instruct, AdoptPayment, Reinstate, NoteHandback, NoteHolder,
-                               MoveSeats, SendMessage, SetContact, NoteDocument>;
+  struct SetGuest {  // only from the allocator, as it places the order
+    static constexpr std::uint16_t since = 13;
+    OnlineGuest guest;
+    bool operator==(const SetGuest&) const = default;
+  };
+  struct Assign {  // only from the allocator, which changes the tickets' holder too
+    static constexpr std::uint16_t since = 13;
+    UserId buyer;
+    bool operator==(const Assign&) const = default;
+  };
+  struct AcceptTerms {  // the terms of a complete order do not change
+    static constexpr std::uint16_t since = 13;
+    UserId by;
+    ShopFileId terms;
+    bool operator==(const AcceptTerms&) const = default;
+  };
+  using Command =
+      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
+                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff,
+                   EndHold, LimitDeadline, TellOfChange, OpenBooks, NoteCover, NoteStanding,
+                   UndoResale, FollowShowEnd, FinishClearing, Offset, Instruct, AdoptPayment,
+                   Reinstate, NoteHandback, NoteHolder, MoveSeats, SendMessage, SetContact,
+                   NoteDocument, SetGuest, Assign, AcceptTerms>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   // decide() sets each `entry`, if the payment has books and the event changes its position.
@@ -494,12 +511,26 @@ struct Order {
     Document document;
     bool operator==(const DocumentIssued&) const = default;
   };
-  using Event =
-      std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue, Refunded,
-                   RefundRefused, OperatorSettled, IntentChanged, RefundChanged, DisputeChanged,
-                   TransferReversed, TicketReturned, RecheckScheduled, TicketResold, CalledOff,
-                   DeadlineMoved, ShowChanged, BooksChanged, PaymentAdopted, SeatsMoved,
-                   MessageSent, ContactSet, ContactErased, DocumentIssued>;
+  struct GuestSet {
+    UserId buyer;
+    OnlineGuest guest;
+    bool operator==(const GuestSet&) const = default;
+  };
+  struct Assigned {
+    UserId buyer;  // from now on
+    bool operator==(const Assigned&) const = default;
+  };
+  struct TermsAccepted {
+    UserId buyer;
+    AcceptedTerms terms;
+    bool operator==(const TermsAccepted&) const = default;
+  };
+  using Event = std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue,
+                             Refunded, RefundRefused, OperatorSettled, IntentChanged, RefundChanged,
+                             DisputeChanged, TransferReversed, TicketReturned, RecheckScheduled,
+                             TicketResold, CalledOff, DeadlineMoved, ShowChanged, BooksChanged,
+                             PaymentAdopted, SeatsMoved, MessageSent, ContactSet, ContactErased,
+                             DocumentIssued, GuestSet, Assigned, TermsAccepted>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -566,6 +597,8 @@ struct Order {
     AddedField<std::uint64_t, 13> contact_changes = {};
     AddedField<std::vector<Document>, 13> documents = {};  // never an empty list
     AddedField<std::vector<SentMessage>, 13> messages = {};
+    AddedField<OnlineGuest, 13> guest = {};
+    AddedField<AcceptedTerms, 13> accepted_terms = {};
     bool operator==(const State&) const = default;
     // Null unless it was sold at the box office.
     [[nodiscard]] const CounterSale* counter() const {

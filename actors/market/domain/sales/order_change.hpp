@@ -142,14 +142,20 @@ Order::Decision decide_books(const Order::State&, const Order::AdoptPayment&, Ti
 
 // ---- order_records.cpp
 
-Order::Decision decide_records(const Order::State&, const Order::MoveSeats&);
-Order::Decision decide_records(const Order::State&, const Order::SendMessage&);
-Order::Decision decide_records(const Order::State&, const Order::SetContact&);
-Order::Decision decide_records(const Order::State&, const Order::NoteDocument&);
+Order::Decision decide_records(const Order::State&, const Order::MoveSeats&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::SendMessage&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::SetContact&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::NoteDocument&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::SetGuest&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::Assign&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::AcceptTerms&, TimeMs);
 void apply_record(Order::State&, const Order::SeatsMoved&);
 void apply_record(Order::State&, const Order::MessageSent&);
 void apply_record(Order::State&, const Order::ContactSet&);
 void apply_record(Order::State&, const Order::ContactErased&);
+void apply_record(Order::State&, const Order::GuestSet&);
+void apply_record(Order::State&, const Order::Assigned&);
+void apply_record(Order::State&, const Order::TermsAccepted&);
 void apply_record(Order::State&, const Order::DocumentIssued&);
 
 // ---- order_shows.cpp

@@ -62,6 +62,12 @@ struct SentMessage {
   bool operator==(const SentMessage&) const = default;
 };
 
+struct AcceptedTerms {
+  ShopFileId file;
+  TimeMs at = 0;
+  bool operator==(const AcceptedTerms&) const = default;
+};
+
 // The order buys a ticket second-hand.
 struct OrderedResale {
   UserId seller;  // the original one

@@ -1,6 +1,7 @@
-// What an order records without moving money: other seats, messages, its contact and its documents.
+// What an order records without moving money: other seats, messages, its buyer and its documents.
 #include <algorithm>
 
+#include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 
 namespace usher {
@@ -9,6 +10,12 @@ namespace {
 
 Order::Decision recording(std::vector<Order::Event> events) {
   return Accepted<Order::Event, Order::Effect>{std::move(events), {}};
+}
+
+// By the clock, so that no link comes back after a restore.
+OnlineGuest with_new_link(OnlineGuest guest, TimeMs now) {
+  guest.link_at = std::max(now, guest.link_at + 1);
+  return guest;
 }
 
 template <class T, std::uint16_t Since>
@@ -20,30 +27,66 @@ void append(AddedField<std::vector<T>, Since>& list, const T& more) {
 }  // namespace
 }  // namespace record_rules
 
-Order::Decision decide_records(const Order::State& order, const Order::MoveSeats& move) {
+Order::Decision decide_records(const Order::State& order, const Order::MoveSeats& move, TimeMs) {
   if (!order.show || order.status != Order::Status::complete)
     return reject(Rejection::order_not_paid);
   return record_rules::recording({Order::SeatsMoved{order.buyer, move.moves}});
 }
 
-Order::Decision decide_records(const Order::State& order, const Order::SendMessage& send) {
+Order::Decision decide_records(const Order::State& order, const Order::SendMessage& send, TimeMs) {
   if (order.messages && std::ranges::count(*order.messages, send.message) > 0)
     return record_rules::recording({});
   return record_rules::recording({Order::MessageSent{order.buyer, send.message}});
 }
 
 // A reseller who is paid by payout issues no invoice, and is not told who bought.
-Order::Decision decide_records(const Order::State& order, const Order::SetContact& set) {
+Order::Decision decide_records(const Order::State& order, const Order::SetContact& set,
+                               TimeMs now) {
   if (set.contact == order.contact.value_or(Contact{})) return record_rules::recording({});
   if (set.contact == Contact{}) return record_rules::recording({Order::ContactErased{order.buyer}});
   if (!order.show || (order.resale && order.resale->by_payout) ||
       (!set.contact.email.empty() && !order_of_guest(order.buyer)) ||
       order.contact_changes.value_or(0) >= Order::contact_changes_max)
     return reject(Rejection::contact_not_changeable);
-  return record_rules::recording({Order::ContactSet{order.buyer, order.show->seller, set.contact}});
+  std::vector<Order::Event> events{Order::ContactSet{order.buyer, order.show->seller, set.contact}};
+  if (order.guest && !set.contact.email.empty() &&
+      set.contact.email != order.contact.value_or(Contact{}).email) {
+    events.emplace_back(
+        Order::GuestSet{order.buyer, record_rules::with_new_link(*order.guest, now)});
+  }
+  return record_rules::recording(std::move(events));
 }
 
-Order::Decision decide_records(const Order::State& order, const Order::NoteDocument& note) {
+Order::Decision decide_records(const Order::State& order, const Order::SetGuest& set, TimeMs) {
+  return record_rules::recording({Order::GuestSet{order.buyer, set.guest}});
+}
+
+// An account has its own address. An order that leaves it again gets a new link.
+Order::Decision decide_records(const Order::State& order, const Order::Assign& assign, TimeMs now) {
+  if (!order.guest || order.status != Order::Status::complete)
+    return reject(Rejection::order_not_paid);
+  if (assign.buyer == order.buyer) return record_rules::recording({});
+  std::vector<Order::Event> events{Order::Assigned{assign.buyer}};
+  if (order_of_guest(assign.buyer)) {
+    events.emplace_back(
+        Order::GuestSet{assign.buyer, record_rules::with_new_link(*order.guest, now)});
+  } else if (auto contact = order.contact) {
+    contact->email.clear();
+    events.emplace_back(Order::ContactSet{assign.buyer, order.show.value().seller, *contact});
+  }
+  return record_rules::recording(std::move(events));
+}
+
+Order::Decision decide_records(const Order::State& order, const Order::AcceptTerms& accept,
+                               TimeMs now) {
+  if (!may(accept.by, Action::pay_order, order.buyer)) return reject(Rejection::not_owner);
+  const auto& earlier = order.accepted_terms;
+  if (order.status != Order::Status::created || (earlier && earlier->file == accept.terms))
+    return record_rules::recording({});
+  return record_rules::recording({Order::TermsAccepted{order.buyer, {accept.terms, now}}});
+}
+
+Order::Decision decide_records(const Order::State& order, const Order::NoteDocument& note, TimeMs) {
   const std::size_t known = order.documents ? order.documents->size() : 0;
   if (note.document.index != known || order.status != Order::Status::complete)
     return record_rules::recording({});
@@ -76,6 +119,21 @@ void apply_record(Order::State& order, const Order::ContactErased&) { order.cont
 
 void apply_record(Order::State& order, const Order::DocumentIssued& event) {
   record_rules::append(order.documents, event.document);
+}
+
+void apply_record(Order::State& order, const Order::GuestSet& event) { order.guest = event.guest; }
+
+// What the former buyer was told is not sent again.
+void apply_record(Order::State& order, const Order::Assigned& event) {
+  if (order.told) std::ranges::replace(order.told->holders, order.buyer, event.buyer);
+  if (order.messages)
+    for (SentMessage& each : *order.messages)
+      if (each.holder == order.buyer) each.holder = event.buyer;
+  order.buyer = event.buyer;
+}
+
+void apply_record(Order::State& order, const Order::TermsAccepted& event) {
+  order.accepted_terms = event.terms;
 }
 
 }  // namespace usher

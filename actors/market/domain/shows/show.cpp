@@ -6,6 +6,7 @@
 
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/shows/show_merge.hpp"
+#include "actors/market/domain/shows/time_faults.hpp"
 #include "base/text.hpp"
 
 namespace usher {
@@ -65,12 +66,11 @@ std::string fault_of_category(const Show::State& show, const Show::CategoryIndex
 
 // S3 and the limits. Empty if they hold.
 std::string fault_of(Show::State show) {
-  if (show.details.sale_opens_at >= show.sale_closes_at())
-    return "The sale must open before it closes";
+  if (show.details.sale_opens_at >= show.sale_closes_at()) return time_faults::sale;
   if (show.details.ends_at && *show.details.ends_at <= show.details.starts_at)
-    return "The show must end after it starts";
+    return time_faults::end;
   if (show.details.doors_at && *show.details.doors_at > show.details.starts_at)
-    return "The doors must not open after the show starts";
+    return time_faults::doors;
   if (show.categories.size() > Show::categories_max)
     return "A show can have at most " + std::to_string(Show::categories_max) + " categories";
   const Show::CategoryIndex index{show.categories};

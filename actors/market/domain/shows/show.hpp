@@ -63,6 +63,7 @@ struct Show {
     AddedField<BookingFee, 13> fee = {};
     AddedField<PriceGrid, 13> grid = {};  // set with either
     AddedField<StoredPicture, 13> picture = {};
+    AddedField<bool, 13> needs_account = {};  // true or empty: with a confirmed address
     bool operator==(const Details&) const = default;
     [[nodiscard]] Pricing pricing() const;
     [[nodiscard]] Occasion occasion() const;

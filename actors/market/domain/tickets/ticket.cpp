@@ -74,8 +74,8 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::HoldSeat& hol
   if (ticket && is_held_by(*ticket, hold.order)) return accept({});
   if (ticket && (!ticket->is_unsold() || ticket->listing.show != hold.listing.show))
     return reject(Rejection::ticket_reserved);  // T1
-  return accept(
-      {Ticket::SeatHeld{hold.listing, hold.seat, hold.order, hold.buyer, now, hold.deadline}});
+  return accept({Ticket::SeatHeld{hold.listing, hold.seat, hold.order, hold.buyer, now,
+                                  hold.deadline, hold.counted_as}});
 }
 
 template <class Command>
@@ -100,6 +100,7 @@ void apply(Ticket::State& ticket, const Ticket::Released& e) {
   ticket.listing.price = e.listing.price;
   if (ticket.resale) return;
   ticket.face_value.reset();
+  ticket.gift.reset();
   ticket.restriction.reset();
 }
 
@@ -114,7 +115,7 @@ void apply(Ticket::State& ticket, const Ticket::SeatHeld& e) {
   if (ticket.created_at == 0) ticket.created_at = e.at;
   ticket.listing = e.listing;
   ticket.seat = e.seat;
-  ticket.buyer = e.buyer;
+  ticket.buyer = e.counted_as.value_or(e.buyer);
   ticket.hold = Ticket::Hold{e.order, e.deadline, false, e.buyer};
 }
 

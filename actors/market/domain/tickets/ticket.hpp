@@ -32,6 +32,9 @@ namespace usher {
 using CodeId = Id<struct CodeTag>;
 using ScanId = Id<struct ScanTag>;
 
+// Stands for whoever will accept the gift, in the list of tickets by their recipient.
+[[nodiscard]] inline UserId taker_of(const GiftId& gift) { return {"gift:" + gift.hex()}; }
+
 struct Ticket {
   using Key = TicketId;
 
@@ -130,6 +133,7 @@ struct Ticket {
     OrderId order;
     UserId buyer;
     TimeMs deadline;
+    AddedField<UserId, 13> counted_as = {};  // for the show's limits, instead of `buyer`
     bool operator==(const HoldSeat&) const = default;
   };
   // A second scan is accepted without events. It admitted only if State::admission has its id.
@@ -229,10 +233,30 @@ struct Ticket {
     TimeMs returned_at = 0;
     bool operator==(const Reinstate&) const = default;
   };
-  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
-                               HoldSeat, CheckIn, UndoCheckIn, Reissue, OfferResale, EndResale,
-                               CapResale, Withdraw, TakeDown, Remind, ReserveResale, WithdrawResale,
-                               Suspend, FollowShow, Restrict, UndoResale, Reinstate>;
+  // The holder keeps the ticket until somebody accepts it. An offer replaces the one before.
+  struct OfferGift {
+    static constexpr std::uint16_t since = 13;
+    Claimant by;
+    std::optional<GiftId> gift;  // nullopt withdraws the offer
+    bool operator==(const OfferGift&) const = default;
+  };
+  struct AcceptGift {  // the sender has checked the gift's link
+    static constexpr std::uint16_t since = 13;
+    GiftId gift;
+    UserId to;
+    CodeId code;
+    bool operator==(const AcceptGift&) const = default;
+  };
+  struct Assign {  // only from the allocator: its order has another buyer, and its code stays
+    static constexpr std::uint16_t since = 13;
+    UserId holder;
+    bool operator==(const Assign&) const = default;
+  };
+  using Command =
+      std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff, HoldSeat, CheckIn,
+                   UndoCheckIn, Reissue, OfferResale, EndResale, CapResale, Withdraw, TakeDown,
+                   Remind, ReserveResale, WithdrawResale, Suspend, FollowShow, Restrict, UndoResale,
+                   Reinstate, OfferGift, AcceptGift, Assign>;
 
   // ---- events
   struct Created {
@@ -272,6 +296,7 @@ struct Ticket {
     UserId buyer;
     TimeMs at;
     TimeMs deadline;
+    AddedField<UserId, 13> counted_as = {};
     bool operator==(const SeatHeld&) const = default;
   };
   struct ResaleReserved {  // gives birth to its order, like Reserved
@@ -373,11 +398,20 @@ struct Ticket {
     TimeMs returned_at = 0;
     bool operator==(const Reinstated&) const = default;
   };
+  struct GiftOffered {
+    UserId holder;
+    std::optional<GiftId> gift;
+    bool operator==(const GiftOffered&) const = default;
+  };
+  struct Assigned {
+    UserId holder;
+    bool operator==(const Assigned&) const = default;
+  };
   // Persisted by position: append only. Those from Retitled on need cluster version 13.
   using Change = std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered,
                               ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled,
                               Suspended, ResaleDeadlineMoved, ResaleClosing, ShowTakenDown,
-                              Restricted, ResaleUndone, Reinstated>;
+                              Restricted, ResaleUndone, Reinstated, GiftOffered, Assigned>;
   // The public sees only `listing` and `order`, which are those after the change.
   struct Amended {
     Listing listing;
@@ -434,12 +468,13 @@ struct Ticket {
     bool withdrawn = false;
     bool taken_down = false;  // then it is also withdrawn
     bool called_off = false;  // likewise
-    UserId buyer = {};        // of the last SeatHeld, whoever holds the ticket now
+    UserId buyer = {};        // whom the last SeatHeld counts for, whoever holds the ticket now
     // Off sale for now: its seller is blocked, or it is on resale and its show's sale is stopped.
     AddedField<bool, 13> is_suspended = {};
     AddedField<bool, 13> is_show_taken_down = {};  // then it is also taken_down
     AddedField<Restriction, 13> restriction = {};  // of the present sale
     AddedField<TimeMs, 13> undone_return_at = {};  // a late Void for that return is ignored
+    AddedField<GiftId, 13> gift = {};  // ends with the code, and with an offer for resale
     bool operator==(const State&) const = default;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {
@@ -451,6 +486,7 @@ struct Ticket {
     // The completed sale, even if it is void or offered again. Null if there is none.
     [[nodiscard]] const Hold* sale() const;
     [[nodiscard]] std::optional<CodeId> valid_code() const;
+    [[nodiscard]] bool is_offered_as_gift() const { return gift && valid_code() && !admission; }
     [[nodiscard]] bool belongs_to(const Claimant& claimant) const;
     [[nodiscard]] bool is_checked_by(const Staff& staff) const;
     // The highest price of a resale, if there is a limit. The arguments are OfferResale's.

@@ -60,12 +60,14 @@ struct ApplyChange {
     return *ticket.hold;
   }
   void operator()(const Ticket::Voided& e) const {
+    ticket.gift.reset();
     sale().voided = true;
     if (ticket.resale) ticket.resale->relists = e.relists;
   }
   void operator()(const Ticket::Admitted& e) const { ticket.admission = e.scan; }
   void operator()(const Ticket::AdmissionUndone&) const { ticket.admission.reset(); }
   void operator()(const Ticket::Reissued& e) const {
+    ticket.gift.reset();
     Ticket::Hold& held = sale();
     held.holder = e.to;
     held.code = e.code;
@@ -73,6 +75,7 @@ struct ApplyChange {
     if (e.from != e.to) held.transferred = true;
   }
   void operator()(const Ticket::ResaleOffered& e) const {
+    ticket.gift.reset();
     if (!ticket.face_value) ticket.face_value = ticket.listing.price;
     if (!ticket.resale) ticket.resale = Ticket::Resale{sale(), ticket.listing.price};
     ticket.resale->sale.holder = e.reseller;
@@ -110,6 +113,7 @@ struct ApplyChange {
   }
   void operator()(const Ticket::Restricted& e) const { ticket.restriction = e.restriction; }
   void operator()(const Ticket::ResaleUndone& e) const {
+    ticket.gift.reset();
     if (!ticket.resales.empty()) ticket.resales.pop_back();
     ticket.hold = Ticket::Hold{e.order, 0, /*sold=*/true, e.holder, e.code, 0, e.is_transferred};
     ticket.restriction = e.restriction;
@@ -117,6 +121,14 @@ struct ApplyChange {
   void operator()(const Ticket::Reinstated& e) const {
     sale().voided = false;
     ticket.undone_return_at = e.returned_at;
+  }
+  void operator()(const Ticket::GiftOffered& e) const {
+    sale().holder = e.holder;
+    ticket.gift = e.gift;
+  }
+  void operator()(const Ticket::Assigned& e) const {
+    sale().holder = e.holder;
+    sale().transferred = false;
   }
 };
 
@@ -361,6 +373,33 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reinstate& pa
   const Ticket::Reinstated again{sale.order, sale.holder.value_or(paid.buyer), paid.sold_at,
                                  paid.returned_at};
   return Steps{ticket}.amend(again).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferGift& offer, TimeMs) {
+  if (!ticket.belongs_to(offer.by)) return reject(Rejection::not_owner);
+  if (ticket.gift.as_optional() == offer.gift) return unchanged();
+  if (offer.gift) {
+    if (const auto why = why_not_passed_on(ticket, offer.by)) return reject(*why);
+    if (ticket.sale()->reissues >= Ticket::reissues_max)
+      return reject(Rejection::too_many_reissues);
+  }
+  return Steps{ticket}
+      .end_open_resale()
+      .amend(Ticket::GiftOffered{offer.by.user, offer.gift})
+      .finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::AcceptGift& accept, TimeMs now) {
+  if (!ticket.is_offered_as_gift() || *ticket.gift != accept.gift)
+    return reject(Rejection::gift_not_open);
+  return decide(ticket, Ticket::Reissue{{ticket.sale()->holder.value()}, accept.to, accept.code},
+                now);
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Assign& assign, TimeMs) {
+  if (!ticket.sale()) return reject(Rejection::ticket_void);
+  if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
+  return Steps{ticket}.end_open_resale().amend(Ticket::Assigned{assign.holder}).finish();
 }
 
 }  // namespace ticket_rules

@@ -44,6 +44,9 @@ Ticket::Decision decide(const Ticket::State&, const Ticket::FollowShow&, TimeMs)
 Ticket::Decision decide(const Ticket::State&, const Ticket::Restrict&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::UndoResale&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::Reinstate&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::OfferGift&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::AcceptGift&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::Assign&, TimeMs);
 Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Release& release);
 
 [[nodiscard]] inline bool has_lapsed_offer(const Ticket::State& ticket, TimeMs now) {

@@ -45,6 +45,7 @@ void ContactIndex::set(const OrderId& order, const UserId& seller, const Contact
   Known known{contact_words::prefix_of(seller), folded(contact.name + ' ' + contact.email)};
   const auto words = contact_words::words_of(known.text);
   for (const std::string& word : words) words_.emplace(known.prefix + word, order);
+  prefixes_.insert(known.prefix);
   if (!words.empty()) orders_.emplace(order, std::move(known));
 }
 
@@ -59,19 +60,25 @@ std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
   const std::string wanted = folded(search.text);
   const auto words = contact_words::words_of(wanted);
   if (words.empty()) return {};
-  const std::string start =
-      contact_words::prefix_of(search.seller) +
+  const std::string longest =
       std::ranges::max(words, {}, [](const std::string& word) { return word.size(); });
   std::set<OrderId> found;
   std::size_t examined = 0;
-  const auto first = words_.lower_bound({start, OrderId{}});
-  auto each = words_.lower_bound({start + '\xff', OrderId{}});  // no text has this byte
-  while (each != first && found.size() < search.found_max && examined++ < examined_max) {
-    const OrderId& order = (--each)->second;
-    if (order.slot() == search.slot.value_or(order.slot()) &&
-        contact_words::has_all_parts(orders_.at(order).text, wanted))
-      found.insert(order);
-  }
+  const auto look_under = [&](const std::string& prefix) {
+    const auto first = words_.lower_bound({prefix + longest, OrderId{}});
+    auto each =
+        words_.lower_bound({prefix + longest + '\xff', OrderId{}});  // no text has this byte
+    while (each != first && found.size() < search.found_max && examined++ < examined_max) {
+      const OrderId& order = (--each)->second;
+      if (order.slot() == search.slot.value_or(order.slot()) &&
+          contact_words::has_all_parts(orders_.at(order).text, wanted))
+        found.insert(order);
+    }
+  };
+  if (search.seller.text.empty())
+    std::ranges::for_each(prefixes_, look_under);
+  else
+    look_under(contact_words::prefix_of(search.seller));
   return found;
 }
 

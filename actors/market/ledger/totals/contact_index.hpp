@@ -15,7 +15,7 @@
 namespace usher {
 
 struct ContactSearch {
-  UserId seller;
+  UserId seller;  // empty: any
   std::string text;
   std::optional<Slot> slot;  // of the only show that matters
   std::size_t found_max = 0;
@@ -38,6 +38,7 @@ class ContactIndex {
     std::string text;    // folded
   };
 
+  std::set<std::string> prefixes_;
   std::map<OrderId, Known> orders_;
   std::set<std::pair<std::string, OrderId>> words_;
 };

@@ -40,13 +40,13 @@ class DocumentPages {
     constexpr double half = text_width / 2;
     y_ += draw_text(page_, document_.title, {margin, y_, text_width, row_height_max}, {bold, 20});
     y_ += 2 * gap;
-    const auto party = [&](const char* label, const std::string& text, double x) {
+    const auto party = [&](const std::string& label, const std::string& text, double x) {
       if (text.empty()) return 0.0;
       const double top = draw_text(page_, label, {x, y_, half - gap, row_height_max}, faint);
       return top + draw_text(page_, text, {x, y_ + top, half - gap, block_height_max}, plain);
     };
-    y_ += std::max(party("From", document_.seller, margin),
-                   party("To", document_.buyer, margin + half)) +
+    y_ += std::max(party(document_.language.say("From"), document_.seller, margin),
+                   party(document_.language.say("To"), document_.buyer, margin + half)) +
           2 * gap;
     for (const auto& [label, text] : document_.facts) {
       draw_text(page_, label, {margin, y_, fact_label_width, row_height_max}, faint);
@@ -78,7 +78,9 @@ class DocumentPages {
   }
 
   void finish_page() {
-    draw_text(page_, document_.title + ", page " + std::to_string(++pages_),
+    draw_text(page_,
+              document_.language.say("{title}, page {count}",
+                                     {{"title", document_.title}, {"count", ++pages_}}),
               {margin, page_height - margin + 2 * gap, text_width, margin / 2}, {regular, 8, 0.4});
     cairo_show_page(page_);
   }
@@ -86,7 +88,7 @@ class DocumentPages {
   cairo_t* page_;
   const PrintedDocument& document_;
   double y_ = margin;
-  int pages_ = 0;
+  std::uint64_t pages_ = 0;
 };
 
 }  // namespace

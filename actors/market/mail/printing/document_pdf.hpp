@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/language/language.hpp"
 #include "actors/market/mail/printing/ticket_pdf.hpp"
 
 namespace usher {
@@ -23,6 +24,7 @@ struct PrintedDocument {
   TableRow header = {};
   std::vector<TableRow> rows = {};
   TableRow total = {};
+  Language language = {};
 };
 
 using Printout = std::variant<std::vector<PrintedTicket>, PrintedDocument>;

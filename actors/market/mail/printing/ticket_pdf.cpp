@@ -4,13 +4,14 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/colour.hpp"
 #include "actors/market/mail/printing/pdf_page.hpp"
 
 namespace usher {
 namespace pdf {
 namespace {
 
-constexpr double code_size = 230, label_width = 80;
+constexpr double code_size = 230, label_width = 90, logo_size = 96, band_height = 14;
 constexpr double title_height_max = 100, fact_height_max = 40;
 
 bool draw_code(cairo_t* page, const std::string& code) {
@@ -28,8 +29,47 @@ bool draw_code(cairo_t* page, const std::string& code) {
   return true;
 }
 
+using Image = Owned<cairo_surface_t, cairo_surface_destroy>;
+
+// Null unless it is a PNG file.
+Image decoded(std::string_view png) {
+  const auto read = [](void* from, unsigned char* bytes, unsigned size) noexcept {
+    auto& rest = *static_cast<std::string_view*>(from);
+    if (rest.size() < size) return CAIRO_STATUS_READ_ERROR;
+    std::copy_n(rest.begin(), size, bytes);
+    rest.remove_prefix(size);
+    return CAIRO_STATUS_SUCCESS;
+  };
+  if (png.empty()) return {};
+  Image image{cairo_image_surface_create_from_png_stream(read, &png)};
+  if (cairo_surface_status(image.get()) != CAIRO_STATUS_SUCCESS) image.reset();
+  return image;
+}
+
+// All of it stays clear of the code's quiet zone.
+void draw_brand(cairo_t* page, const Brand& brand, const Image& logo) {
+  cairo_save(page);
+  if (const auto colour = Colour::parse(brand.identity.details.colour)) {
+    cairo_set_source_rgb(page, colour->rgb[0], colour->rgb[1], colour->rgb[2]);
+    cairo_rectangle(page, 0, 0, page_width, band_height);
+    cairo_fill(page);
+  }
+  if (logo) {
+    const double scale = logo_size / std::max(cairo_image_surface_get_width(logo.get()),
+                                              cairo_image_surface_get_height(logo.get()));
+    cairo_translate(page, margin, margin);
+    cairo_scale(page, scale, scale);
+    cairo_set_source_surface(page, logo.get(), 0, 0);
+    cairo_paint(page);
+  }
+  cairo_restore(page);
+  if (const std::string contact = brand.contact_line(); !contact.empty())
+    draw_text(page, contact, {margin, page_height - margin - 2.5 * gap, text_width, 2.5 * gap},
+              {bold, 10});
+}
+
 // The code comes first and has a fixed place, so no text can cover it.
-bool draw_ticket(cairo_t* page, const PrintedTicket& ticket) {
+bool draw_ticket(cairo_t* page, const PrintedTicket& ticket, const Image& logo) {
   constexpr Style title{bold, 26}, value{regular, 12};
   constexpr Style label{value.font, value.size, 0.4}, note{value.font, 9, 0.4};
   if (!draw_code(page, ticket.code)) return false;
@@ -40,10 +80,8 @@ bool draw_ticket(cairo_t* page, const PrintedTicket& ticket) {
     const Box box{margin + label_width, y, text_width - label_width, fact_height_max};
     y += draw_text(page, text, box, value) + gap;
   }
-  draw_text(page,
-            "This code admits one person, once. Keep it private. It stops working if the ticket is "
-            "transferred, resold or refunded.",
-            {margin, page_height - margin, text_width, fact_height_max}, note);
+  if (ticket.brand) draw_brand(page, *ticket.brand, logo);
+  draw_text(page, ticket.note, {margin, page_height - margin, text_width, fact_height_max}, note);
   cairo_show_page(page);
   return true;
 }
@@ -52,9 +90,11 @@ bool draw_ticket(cairo_t* page, const PrintedTicket& ticket) {
 }  // namespace pdf
 
 std::string ticket_pdf(const std::vector<PrintedTicket>& tickets) {
+  const bool has_brand = !tickets.empty() && tickets.front().brand;
+  const pdf::Image logo = has_brand ? pdf::decoded(tickets.front().brand->logo) : nullptr;
   return pdf::render([&](cairo_t* page) {
     return std::ranges::all_of(
-        tickets, [page](const PrintedTicket& ticket) { return pdf::draw_ticket(page, ticket); });
+        tickets, [&](const PrintedTicket& ticket) { return pdf::draw_ticket(page, ticket, logo); });
   });
 }
 

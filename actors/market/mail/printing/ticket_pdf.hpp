@@ -1,9 +1,12 @@
 // Tickets as a PDF with one A4 page each. Pango shapes the text and picks fonts for its script.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "actors/market/domain/accounts/identity.hpp"
 
 namespace usher {
 
@@ -11,6 +14,8 @@ struct PrintedTicket {
   std::string title;
   std::string code;
   std::vector<std::pair<std::string, std::string>> facts;  // label and value
+  std::string note = {};
+  std::shared_ptr<const Brand> brand = {};  // the same for all pages; may be null
 };
 
 // Takes tens of milliseconds: call it on a worker. Returns an empty string on failure.

@@ -242,6 +242,10 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
     request.answer.emplace(failed_with(Failure::timed_out));
     return;
   }
+  if (stock_->inventory.show().details.needs_account && !hold.is_confirmed && !hold.counter) {
+    request.answer.emplace(refused_for(Rejection::account_required));
+    return;
+  }
   const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();
   if (owes_offers_ || repeats_one_of_this_batch) return;
   if (const auto id = sold_ticket_in(hold); id && sold_tickets_.contains(*id))
@@ -266,6 +270,11 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
                                   const TicketId& id) {
   const Inventory& inventory = stock_->inventory;
   const auto ticket = transaction_.seen<Ticket>(id);
+  if (hold.guest) {
+    request.answer.emplace(
+        refused_for(Rejection::account_required, "Sign in to buy a resold ticket"));
+    return;
+  }
   if (auto allowed = inventory.check_resale(hold, *ticket.state, now_); !allowed) {
     request.answer.emplace(tl::unexpected(std::move(allowed.error())));
     return;
@@ -315,6 +324,8 @@ bool AllocationBatch::stage_order(const Placement& placement) {
                          placement.order,
                          placement.buyer,
                          placement.deadline});
+    if (hold && hold->guest)
+      std::get<Ticket::HoldSeat>(holds.back()).counted_as = hold->counted_as();
     const auto ticket = transaction_.seen<Ticket>(seat.ticket).state;
     are_free = are_free && (!ticket || Ticket::decide(ticket.get(), holds.back(), now_));
   }
@@ -336,6 +347,16 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   const OrderId& id = placement.order;
   Order::Place place{std::move(bought), placement.buyer, placement.deadline, std::move(ordered)};
   is_accepted &= transaction_.stage<Order>(id, std::move(place), now_).has_value();
+  if (hold && hold->guest) {
+    is_accepted &=
+        transaction_.stage<Order>(id, Order::SetContact{hold->guest->contact}, now_).has_value();
+    is_accepted &=
+        transaction_.stage<Order>(id, Order::SetGuest{hold->guest->guest}, now_).has_value();
+  }
+  if (hold && hold->terms)
+    is_accepted &=
+        transaction_.stage<Order>(id, Order::AcceptTerms{hold->buyer, *hold->terms}, now_)
+            .has_value();
   INVARIANT(is_accepted);
 
   if (hold && (hold->counter || transaction_.seen<Order>(id).state->is_free()))

@@ -85,7 +85,7 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
           order.captured_payment()->has_dispute_in(Dispute::Status::won))
         continue;
       const std::uint64_t limit = order.show->limit_per_buyer;
-      buyers[{order.show->id, order.buyer.text}].add(
+      buyers[{order.show->id, order.guest && ticket ? ticket->buyer.text : order.buyer.text}].add(
           limit == 0 ? std::numeric_limits<std::uint64_t>::max() : limit);
     }
     if (order.has_ended() && unsettled != 0 && unsettled != order.show->seats.size())

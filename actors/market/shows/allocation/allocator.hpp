@@ -80,6 +80,18 @@ struct AtCounter {
   Contact contact;
 };
 
+// Who orders online without an account.
+struct GuestDetails {
+  Contact contact;
+  OnlineGuest guest;
+  UserId counted_as;  // the same for all of this show's orders with one e-mail address
+};
+
+struct Correction {
+  Contact contact;
+  CodeId code;
+};
+
 struct WantedMove {
   TicketId from;
   TicketId to;
@@ -101,6 +113,11 @@ struct Allocator {
     AddedField<std::uint64_t, 13> unpaid_places_max = {};  // likewise
     AddedField<Grant, 13> grant = {};
     AddedField<AtCounter, 13> counter = {};
+    AddedField<GuestDetails, 13> guest = {};
+    AddedField<bool, 13> is_confirmed = {};  // true or empty: the buyer's address was checked
+    AddedField<ShopFileId, 13> terms = {};   // that the buyer has accepted
+
+    [[nodiscard]] const UserId& counted_as() const { return guest ? guest->counted_as : buyer; }
   };
   // Records in its tickets how an order ended.
   struct Settle {
@@ -151,12 +168,22 @@ struct Allocator {
     std::vector<WantedMove> moves;
     CodeId code;
   };
+  // Moves a guest's complete order to an account or back, with the tickets that its buyer holds.
+  // With a correction, these tickets get a new code in the commit that sets the new address.
+  struct Assign {
+    static constexpr std::uint16_t since = 13;
+    OrderId order;
+    UserId from;
+    UserId to;
+    TimeMs link_at = 0;  // as the sender has checked it
+    std::optional<Correction> correction = {};
+  };
   using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
-                               LeaveList, ReadPlace, ReadHolds, Clear, Refund, Move>;
+                               LeaveList, ReadPlace, ReadHolds, Clear, Refund, Move, Assign>;
 
   struct State {
     std::optional<Order::State>
-        order;  // to Hold, Clear, Refund and Move; Seen::version is then the order's
+        order;  // to a command about one order; Seen::version is then the order's
     Availability availability;
     ShowSales sales;
     WaitingPlace place;

@@ -11,6 +11,7 @@ namespace usher {
 const OrderId* ClearingBatch::order_in(const Allocator::Command& command) {
   if (const auto* clear = std::get_if<Allocator::Clear>(&command)) return &clear->order;
   if (const auto* move = std::get_if<Allocator::Move>(&command)) return &move->order;
+  if (const auto* wanted = std::get_if<Allocator::Assign>(&command)) return &wanted->order;
   const auto* refund = std::get_if<Allocator::Refund>(&command);
   return refund ? &refund->order : nullptr;
 }
@@ -75,11 +76,14 @@ void ClearingBatch::clear_and_commit() {
     const OrderId& id = *order_in(request.ask.command);
     const auto* refund = std::get_if<Allocator::Refund>(&request.ask.command);
     const auto* move = std::get_if<Allocator::Move>(&request.ask.command);
-    if ((refund || move) && now_ > request.ask.options.deadline) {
+    const auto* owner = std::get_if<Allocator::Assign>(&request.ask.command);
+    if ((refund || move || owner) && now_ > request.ask.options.deadline) {
       request.answer.emplace(failed_with(Failure::timed_out));
       continue;
     }
-    const auto done = move ? move_seats(*move) : clear(id, refund ? &refund->request : nullptr);
+    const auto done = owner  ? assign(*owner)
+                      : move ? move_seats(*move)
+                             : clear(id, refund ? &refund->request : nullptr);
     request.answer.emplace(done.map([&] {
       const auto cleared = transaction_.seen<Order>(id);
       auto answer = std::make_shared<Allocator::State>();

@@ -46,6 +46,7 @@ class ClearingBatch {
   [[nodiscard]] Answered<void> clear(const OrderId& id, const Order::RequestRefund* refund);
   void catch_up(const OrderId& id, const TicketId& ticket);
   void open_books(const OrderId& id);
+  [[nodiscard]] Answered<void> assign(const Allocator::Assign& wanted);
   [[nodiscard]] Answered<void> relist(const OrderId& id, Order::RequestRefund request);
   [[nodiscard]] Answered<void> request_refund(const OrderId& id, Order::RequestRefund request);
   [[nodiscard]] bool undo_unpaid_resales(const TicketId& id);  // false: one has to wait

@@ -244,8 +244,8 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
 }
 
 Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
-  if (auto within = check_limit(hold.buyer, count); !within) return within;
-  const auto found = buyers_.find(hold.buyer.text);
+  if (auto within = check_limit(hold.counted_as(), count); !within) return within;
+  const auto found = buyers_.find(hold.counted_as().text);
   const Buyer buyer = found == buyers_.end() ? Buyer{} : found->second;
   if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
     return refused_for(Rejection::too_many_reservations);
@@ -284,7 +284,7 @@ Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& h
     return tl::unexpected(std::move(within.error()));
 
   std::vector<Pick> picks;
-  auto taken = take_items(hold, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
+  auto taken = take_items(hold, {hold.counted_as(), hold.order, now + hold.hold_ms}, picks);
   if (taken) taken = check_access(*this, hold, picks, now);
   if (taken) return picks;
   for (const Pick& pick : picks) {

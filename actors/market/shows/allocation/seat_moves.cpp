@@ -65,13 +65,14 @@ void ClearingBatch::exchange(const OrderId& id, const SeatMove& move, const Inve
   const Show::State& show = inventory.show();
   const OrderState paid = order(id);
   const OrderedSeat& seat = move.to;
+  Ticket::HoldSeat hold{{show.seller, show.details.title, seat.price, inventory.id()},
+                        {pick.place, pick.category, seat.section, seat.row, seat.number},
+                        id,
+                        paid->buyer,
+                        now_};
+  if (paid->guest) hold.counted_as = ticket(move.from)->buyer;
   stage(move.from, Ticket::Relist{id, now_, /*is_move=*/true});
-  stage(seat.ticket,
-        Ticket::HoldSeat{{show.seller, show.details.title, seat.price, inventory.id()},
-                         {pick.place, pick.category, seat.section, seat.row, seat.number},
-                         id,
-                         paid->buyer,
-                         now_});
+  stage(seat.ticket, hold);
   stage(seat.ticket, Ticket::Sell{id, paid->ended_at});
   stage(seat.ticket, Ticket::Reissue{{paid->buyer}, move.holder, code, /*is_move=*/true});
   INVARIANT(!ticket(move.from)->valid_code() && ticket(seat.ticket)->valid_code() == code);

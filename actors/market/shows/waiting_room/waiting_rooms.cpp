@@ -2,6 +2,7 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/domain/permission.hpp"
+#include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/shows/waiting_room/room_host.hpp"
@@ -49,6 +50,8 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   const bool is_draft = !show->state->was_published;
   if (is_draft && !may(call.caller, Action::view_draft, show->state->seller))
     co_return rejected_as(Rejection::not_found);
+  if (show->state->details.needs_account && is_visitor(call.user()))
+    co_return rejected_as(Rejection::account_required);
   if (!has_room(*show->state, now)) co_return visited;
   if (is_draft) co_return rejected_as(Rejection::not_found);
 

@@ -1,0 +1,82 @@
+#include "actors/market/admission/gifts.hpp"
+
+#include <utility>
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/task_group.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
+
+namespace usher {
+namespace gift_steps {
+namespace {
+
+Task<Seen<Ticket>> change(Invocation call, TicketId id, Ticket::Command command) {
+  co_return co_await task_of(call.market.tickets, &TicketService::ask, id, command,
+                             call.ask_options());
+}
+
+}  // namespace
+}  // namespace gift_steps
+
+Task<std::monostate> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets,
+                                std::string email) {
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  Mail::Queue mail{{MailKind::gift, call.user(), gift.hex(), {}, {}, tickets.size()}, email};
+  std::vector<Task<Seen<Ticket>>> offers;
+  for (const TicketId& id : tickets) {
+    const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of, id,
+                                       call.user(), call.deadline());
+    if (!pass) co_return tl::unexpected{pass.error()};
+    if (pass->status == Pass::Status::unconfirmed)
+      co_return rejected_as(Rejection::address_unconfirmed);
+    const Ticket::Command offer = Ticket::OfferGift{{call.user(), pass->order}, gift};
+    if (const auto decided = Ticket::decide(&pass->ticket, offer, call.market.now()); !decided)
+      co_return rejected_as(decided.error());
+    offers.push_back(gift_steps::change(call, id, offer));
+    std::string& title = mail.request.title;
+    if (title.empty()) title = pass->ticket.listing.title;
+    if (title != pass->ticket.listing.title && !title.ends_with(", ...")) title += ", ...";
+  }
+  const auto offered = co_await usher::all_of(std::move(offers));
+  if (!offered) co_return tl::unexpected{offered.error()};
+  if (email.empty()) co_return std::monostate{};
+  const auto queued = co_await task_of(call.market.outbox, &MailOutbox::ask, MailId{gift.bytes()},
+                                       mail, call.ask_options());
+  if (!queued) co_return tl::unexpected{queued.error()};
+  co_return std::monostate{};
+}
+
+Task<std::vector<TicketRow>> tickets_of_gift(Invocation call, GiftId gift) {
+  const TicketSelection offered{TicketSelection::Kind::received_by, taker_of(gift)};
+  const PageRequest all{gift_tickets_max, {}, gift.hex()};
+  auto page = co_await task_of(call.market.admission, &AdmissionService::tickets, offered, all);
+  if (!page) co_return tl::unexpected{page.error()};
+  std::erase_if(page->rows, [](const TicketRow& row) { return !row.state.is_offered_as_gift(); });
+  if (page->rows.empty()) co_return rejected_as(Rejection::gift_not_open);
+  // A blocked account can pass nothing on, not even by a link from before the block.
+  const UserId holder = page->rows.front().state.sale()->holder.value();
+  const auto giver = co_await task_of(call.market.accounts, &AccountService::account_of, holder);
+  if (!giver && !is(giver.error(), Rejection::not_found)) co_return tl::unexpected{giver.error()};
+  if (giver && giver->state.blocked) co_return rejected_as(Rejection::gift_not_open);
+  co_return std::move(page->rows);
+}
+
+Task<std::size_t> accept_gift(Invocation call, GiftId gift) {
+  const auto tickets = co_await tickets_of_gift(call, gift);
+  if (!tickets) co_return tl::unexpected{tickets.error()};
+  if (tickets->front().state.sale()->holder == call.user())
+    co_return rejected_as(
+        Rejection::gift_not_open,
+        "These tickets are already yours. Send the link to the person who is to get them");
+  const Ticket::Command accept =
+      Ticket::AcceptGift{gift, call.user(), CodeId{call.market.ids.new_ticket_id().bytes()}};
+  std::vector<Task<Seen<Ticket>>> each;
+  for (const TicketRow& row : *tickets) each.push_back(gift_steps::change(call, row.id, accept));
+  co_return co_await usher::all_of(std::move(each));
+}
+
+}  // namespace usher

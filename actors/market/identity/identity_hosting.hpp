@@ -1,0 +1,15 @@
+// How the runtime hosts the shop's identity and its files.
+#pragma once
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/runtime/hosting.hpp"
+
+namespace usher {
+
+template <>
+struct Hosted<ShopIdentity> : HostedPlainly<ShopIdentity> {};
+template <>
+struct Hosted<ShopFile> : HostedPlainly<ShopFile> {};
+
+}  // namespace usher

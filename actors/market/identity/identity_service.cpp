@@ -1,0 +1,110 @@
+#include "actors/market/identity/identity_service.hpp"
+
+#include <utility>
+
+#include "actors/market/core/sealing.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/identity/identity_hosting.hpp"
+#include "actors/runtime/door.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
+
+namespace usher {
+namespace identity_steps {
+namespace {
+
+constexpr DurationMs read_ms_max = 500;
+
+template <class A>
+Task<Seen<A>> asking(Door& door, typename A::Key id, const typename A::Command& command,
+                     AskOptions options) {
+  return Task<Seen<A>>{[=, &door](Callback<Seen<A>> done) {
+    if (!all_nodes_read(command)) return done(awaits_upgrade());
+    door.ask<A>(id, command, options, std::move(done));
+  }};
+}
+
+Task<Seen<ShopIdentity>> reading(Door& door, TimeMs deadline) {
+  return Task<Seen<ShopIdentity>>{[=, &door](Callback<Seen<ShopIdentity>> done) {
+    door.get_recent<ShopIdentity>({}, IdentityService::lag_ms_max / 2, deadline, std::move(done));
+  }};
+}
+
+}  // namespace
+}  // namespace identity_steps
+
+IdentityService::Shared IdentityService::known() {
+  const std::lock_guard lock{mutex_};
+  if (!known_) known_ = std::make_shared<const Brand>();
+  return known_;
+}
+
+// True for one caller at a time, except before the first read has ended.
+bool IdentityService::is_due() {
+  const auto now = std::chrono::steady_clock::now();
+  const std::lock_guard lock{mutex_};
+  if (known_ && now < due_) return false;
+  due_ = now + std::chrono::milliseconds{lag_ms_max / 2};
+  return true;
+}
+
+Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
+  if (!all_nodes_read_release_0_4() || !is_due()) co_return known();
+  call.step_ms = identity_steps::read_ms_max;
+  const auto identity = co_await identity_steps::reading(door_, call.deadline());
+  if (identity) static_cast<void>(co_await remember(call, *identity));
+  co_return known();
+}
+
+Task<IdentityService::Shared> IdentityService::remember(Invocation call,
+                                                        Seen<ShopIdentity> identity) {
+  std::unique_lock lock{mutex_};
+  const bool is_known = identity.version <= version_;
+  lock.unlock();
+  if (is_known) co_return known();
+  const auto next = std::make_shared<Brand>();
+  next->identity = *identity.state;
+  if (const auto id = identity.state->file(ShopPart::logo)) {
+    const auto logo = co_await task_of(*this, &IdentityService::get_file, *id, call.deadline());
+    if (!logo && !is(logo.error(), Rejection::not_found)) co_return tl::unexpected{logo.error()};
+    if (logo) next->logo = logo->state->bytes;
+  }
+  lock.lock();
+  if (identity.version > version_) {
+    version_ = identity.version;
+    known_ = next;
+  }
+  lock.unlock();
+  co_return known();
+}
+
+Task<IdentityService::Shared> IdentityService::change(Invocation call,
+                                                      ShopIdentity::Command command) {
+  auto changing = identity_steps::asking<ShopIdentity>(door_, {}, command, call.ask_options());
+  const auto changed = co_await changing;
+  if (!changed) co_return tl::unexpected{changed.error()};
+  co_return co_await remember(call, *changed);
+}
+
+Task<IdentityService::Shared> IdentityService::set_file(Invocation call, ShopPart part,
+                                                        std::string bytes) {
+  ShopIdentity::SetFile set{part, std::nullopt};
+  if (!bytes.empty()) {
+    set.id = id_from_hash<ShopFileId>(name_of(part), bytes);
+    const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
+    auto storing = identity_steps::asking<ShopFile>(door_, *set.id, store, call.ask_options());
+    const auto stored = co_await storing;
+    if (!stored) co_return tl::unexpected{stored.error()};
+  }
+  co_return co_await change(call, set);
+}
+
+void IdentityService::get_file(ShopFileId id, TimeMs deadline,
+                               Callback<Seen<ShopFile>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
+  door_.get<ShopFile>(id, deadline, std::move(done));
+}
+
+template struct Compiled<ShopIdentity>;
+template struct Compiled<ShopFile>;
+
+}  // namespace usher

@@ -1,0 +1,119 @@
+#include "actors/market/language/language.hpp"
+
+#include <unicode/datefmt.h>
+#include <unicode/msgfmt.h>
+#include <unicode/numberformatter.h>
+#include <unicode/timezone.h>
+
+#include <memory>
+#include <vector>
+
+#include "actors/market/domain/price_text.hpp"
+#include "actors/market/language/catalogue.hpp"
+#include "actors/market/shows/local_time.hpp"
+
+namespace usher {
+namespace languages {
+namespace {
+
+constexpr std::size_t tag_bytes_max = 35;
+
+icu::Locale locale_of(const std::string& tag) {
+  UErrorCode status = U_ZERO_ERROR;
+  return icu::Locale::forLanguageTag(tag.empty() ? "en" : tag, status);
+}
+
+std::string utf8(const icu::UnicodeString& text) {
+  std::string bytes;
+  return text.toUTF8String(bytes);
+}
+
+}  // namespace
+}  // namespace languages
+
+Language::Language(std::string_view tag) {
+  if (tag.empty() || tag.size() > languages::tag_bytes_max) return;
+  const icu::Locale locale = languages::locale_of(std::string{tag});
+  const std::string language = locale.getLanguage(), region = locale.getCountry();
+  catalogue_ = catalogue_of(language);
+  if (catalogue_ || language == "en") tag_ = region.empty() ? language : language + '-' + region;
+}
+
+std::string Language::say(const char* message, std::initializer_list<Argument> arguments) const {
+  const char* pattern = message;
+  if (catalogue_)
+    if (const auto found = catalogue_->messages.find(message); found != catalogue_->messages.end())
+      pattern = found->second.c_str();
+  if (arguments.size() == 0) return pattern;
+  std::vector<icu::UnicodeString> names;
+  std::vector<icu::Formattable> values;
+  for (const auto& [name, value] : arguments) {
+    names.push_back(icu::UnicodeString::fromUTF8(name));
+    if (const auto* text = std::get_if<std::string>(&value))
+      values.emplace_back(icu::UnicodeString::fromUTF8(*text));
+    else
+      values.emplace_back(static_cast<std::int64_t>(std::get<std::uint64_t>(value)));
+  }
+  UErrorCode status = U_ZERO_ERROR;
+  const icu::MessageFormat format{icu::UnicodeString::fromUTF8(pattern), languages::locale_of(tag_),
+                                  status};
+  icu::UnicodeString text;
+  format.format(names.data(), values.data(), static_cast<std::int32_t>(names.size()), text, status);
+  return U_SUCCESS(status) ? languages::utf8(text) : pattern;
+}
+
+std::optional<std::string> Language::translated(std::string_view english) const {
+  return catalogue_ ? catalogue_->translated(english) : std::nullopt;
+}
+
+std::string Language::error(std::string_view code, const std::string& english) const {
+  if (!catalogue_) return english;
+  if (auto exact = catalogue_->translated(english)) return *std::move(exact);
+  const auto general = catalogue_->codes.find(code);
+  if (general == catalogue_->codes.end()) return english;
+  return say(general->second.c_str(), {{"english", english}});
+}
+
+std::string Language::amount(Money amount, const Currency& currency) const {
+  if (tag_.empty()) return amount_with_currency(amount, currency);
+  UErrorCode status = U_ZERO_ERROR;
+  const std::string code{currency.code};
+  const icu::UnicodeString text =
+      icu::number::NumberFormatter::withLocale(languages::locale_of(tag_))
+          .unit(icu::CurrencyUnit{icu::StringPiece{code}, status})
+          .precision(icu::number::Precision::fixedFraction(currency.decimals))
+          .formatDecimal(to_decimal(amount, currency), status)
+          .toString(status);
+  return U_SUCCESS(status) ? languages::utf8(text) : amount_with_currency(amount, currency);
+}
+
+// ICU gets the wall-clock time as UTC, because its own zone rules may be older than the system's.
+std::string Language::formatted(const char16_t* skeleton, TimeMs time,
+                                std::string_view zone) const {
+  constexpr std::size_t up_to_minutes = 16;
+  std::string local = offset_time_text(time, zone).substr(0, up_to_minutes);
+  UErrorCode status = U_ZERO_ERROR;
+  const std::unique_ptr<icu::DateFormat> format{
+      icu::DateFormat::createInstanceForSkeleton(skeleton, languages::locale_of(tag_), status)};
+  if (U_FAILURE(status)) return local;
+  format->setTimeZone(*icu::TimeZone::getGMT());
+  icu::UnicodeString text;
+  return languages::utf8(
+      format->format(static_cast<UDate>(parse_local_time(local, "UTC").value_or(time)), text));
+}
+
+std::string Language::date(TimeMs time, std::string_view zone) const {
+  return catalogue_ ? formatted(u"yMMdd", time, zone) : local_date_text(time, zone);
+}
+
+std::string Language::time(TimeMs time, std::string_view zone) const {
+  if (catalogue_) return formatted(u"yMMMEdjm", time, zone);
+  const std::string text = readable_time(time, zone);
+  return text.substr(0, text.find(" ("));
+}
+
+std::string Language::time_with_zone(TimeMs time, std::string_view zone) const {
+  return this->time(time, zone) + " (" + std::string{is_time_zone(zone) ? zone : "UTC"} + ')';
+}
+
+}  // namespace usher

@@ -1,0 +1,52 @@
+// Sentences, amounts and times in a reader's language. A file in catalogues/ adds a language.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "actors/market/domain/money.hpp"
+#include "base/ids.hpp"
+
+namespace usher {
+
+struct Catalogue;
+
+class Language {
+ public:
+  using Argument = std::pair<const char*, std::variant<std::string, std::uint64_t>>;
+
+  // For a reader who has stated none: English, with amounts such as "1234.50 EUR".
+  Language() = default;
+  // A tag such as "de" or "de-CH". One that the shop has no catalogue for gives the default.
+  explicit Language(std::string_view tag);
+
+  [[nodiscard]] const std::string& tag() const { return tag_; }  // empty for the default
+
+  // `message` is English, in ICU's MessageFormat, and is also the key in the catalogues.
+  [[nodiscard]] std::string say(const char* message,
+                                std::initializer_list<Argument> arguments = {}) const;
+  // For text that exists only in English, such as an error from another node. It is matched against
+  // the catalogue's patterns. nullopt if none fits, or the language is English.
+  [[nodiscard]] std::optional<std::string> translated(std::string_view english) const;
+  // The same, or else the general sentence for the code, or else the English.
+  [[nodiscard]] std::string error(std::string_view code, const std::string& english) const;
+
+  [[nodiscard]] std::string amount(Money amount, const Currency& currency) const;
+  [[nodiscard]] std::string date(TimeMs time, std::string_view zone) const;
+  [[nodiscard]] std::string time(TimeMs time, std::string_view zone) const;
+  [[nodiscard]] std::string time_with_zone(TimeMs time, std::string_view zone) const;
+
+ private:
+  [[nodiscard]] std::string formatted(const char16_t* skeleton, TimeMs time,
+                                      std::string_view zone) const;
+
+  std::string tag_;
+  const Catalogue* catalogue_ = nullptr;  // null for English
+};
+
+}  // namespace usher

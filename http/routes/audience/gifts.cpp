@@ -1,0 +1,110 @@
+// Giving tickets by a link: /api/gifts.
+#include "actors/market/admission/gifts.hpp"
+
+#include <utility>
+
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/shows/show_summary.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/office_forms.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/repeats.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/admission_view.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace gift_routes {
+namespace {
+
+Response link_response(const Context& context, const WriteAttempt& attempt) {
+  const std::string token =
+      signed_id(context.options.auth.key, TokenKind::gift, OrderId{attempt.id});
+  return private_json(201, json_of([&](JsonWriter& json) {
+                        json.begin_object().field("token", token).end_object();
+                      }));
+}
+
+// POST /api/gifts {ticketIds, email?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 429 | 503
+asio::awaitable<Response> post_gift(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = user_or_guest(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto gift = read_gift(request.body);
+  if (!gift) co_return problem(gift.error());
+  if (!gift->email.empty() && !context.options.sends_mail()) co_return mail_is_off();
+  if (const auto wait_s = context.buyers_mails.refuse(session->user.text, context.steady_now()))
+    co_return too_many_requests(*wait_s);
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  auto offering = result_of(
+      offer_gift(context.call_by(session->user), GiftId{attempt->id}, gift->tickets, gift->email));
+  const auto offered = co_await std::move(offering);
+  co_return offered ? link_response(context, *attempt) : problem(offered.error());
+}
+
+asio::awaitable<Response> replay_gift(Context& context, const Request& request) {
+  auto asking_who = user_or_guest(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  co_return attempt ? link_response(context, *attempt) : attempt.error();
+}
+
+// The token is in a body, which keeps it out of access logs.
+tl::expected<GiftId, Response> gift_in(const Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) return tl::unexpected{problem(body.error())};
+  const auto link =
+      read_signed_id(context.options.auth.key, TokenKind::gift, body->text("token").value_or(""));
+  if (!link) return tl::unexpected{link_is_invalid()};
+  return GiftId{link->id.bytes()};
+}
+
+// POST /api/gifts/preview {token}  ->  200 | 400 | 503
+asio::awaitable<Response> preview_gift(Context& context, const Request& request) {
+  const auto gift = gift_in(context, request);
+  if (!gift) co_return gift.error();
+  auto reading = result_of(tickets_of_gift(context.call_by({}), *gift));
+  const auto tickets = co_await std::move(reading);
+  if (!tickets) co_return problem(tickets.error());
+  std::vector<ShowId> ids;
+  for (const TicketRow& row : *tickets)
+    if (row.state.listing.show) ids.push_back(*row.state.listing.show);
+  auto dating = result_of(occasions_of(context.call_by({}), std::move(ids)));
+  const auto shows = co_await std::move(dating);
+  if (!shows) co_return problem(shows.error());
+  const auto write = [&](JsonWriter& json, const TicketRow& row) {
+    write_gift_ticket(json, row.id, row.state, *shows);
+  };
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(*tickets, write); }));
+}
+
+// POST /api/gifts/accept {token}  ->  204 | 400 | 401 | 403 | 409 | 503
+asio::awaitable<Response> post_acceptance(Context& context, const Request& request) {
+  auto looking = own_account(context, request);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return account.error();
+  const auto gift = gift_in(context, request);
+  if (!gift) co_return gift.error();
+  auto accepting = result_of(accept_gift(context.call_by(account->state.user), *gift));
+  const auto accepted = co_await std::move(accepting);
+  co_return accepted ? no_content() : problem(accepted.error());
+}
+
+}  // namespace
+}  // namespace gift_routes
+
+void add_gift_routes(Routes& routes) {
+  using namespace gift_routes;
+  routes.on("POST", "/api/gifts", post_gift, replayed_by(replay_gift))
+      .on("POST", "/api/gifts/preview", preview_gift, harmless_repeats)
+      .on("POST", "/api/gifts/accept", post_acceptance);
+}
+
+}  // namespace usher::http

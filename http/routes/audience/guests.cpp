@@ -1,0 +1,129 @@
+// Buying without an account: visitors, their orders, and adding such an order to an account.
+#include <utility>
+
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/audience/contacts.hpp"
+#include "actors/market/core/sealing.hpp"
+#include "base/hex.hpp"
+#include "base/text.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/office_forms.hpp"
+#include "http/requests/order_request.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/reader.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sales/placing.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace guest_routes {
+namespace {
+
+// These hashes are stored for good. That of a network address is too short to identify it.
+constexpr std::size_t mailbox_hash_bytes = 6, network_hash_bytes = 3;
+
+std::string short_hash(const Context& context, const std::string& text, std::size_t bytes) {
+  return to_hex(hmac_of(key_for_signing(context.options.auth.key), text).substr(0, bytes));
+}
+
+GuestDetails details_of(const Context& context, const Request& request, const ShowId& show,
+                        const Contact& contact) {
+  const std::string network =
+      short_hash(context, "network " + client_key(request.client), network_hash_bytes);
+  const std::string mailbox =
+      short_hash(context, show.hex() + mailbox_name(contact.email), mailbox_hash_bytes);
+  return {contact, {language_of(request).tag(), {"network-" + network}}, {"guest-" + mailbox}};
+}
+
+// POST /api/guests  ->  201 | 403 | 429
+asio::awaitable<Response> post_visitor(Context& context, const Request& request) {
+  if (context.market.rules.guest_places_max == 0)
+    co_return error_response(403, code::account_required, "Sign in to order from this shop");
+  const TimeMs now = context.market.now();
+  if (const auto wait_s = context.sign_ups.refuse(request.client, now))
+    co_return too_many_requests(*wait_s);
+  const OrderId id{context.market.ids.new_ticket_id().bytes()};
+  co_return private_json(201, json_of([&](JsonWriter& json) {
+                           json.begin_object().field(
+                               "token",
+                               signed_id(context.options.auth.key, TokenKind::visitor, id, now));
+                           json.field("expiresAt", iso_time(now + visitor_token_ms)).end_object();
+                         }));
+}
+
+// POST /api/guests/orders {showId, items | ticketIds, name, email, code?, termsVersion?}
+//   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
+asio::awaitable<Response> post_guest_order(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = user_or_visitor(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  if (!is_visitor(session->user)) co_return not_authorized();
+  auto wanted = read_order_request(request.body);
+  if (!wanted) co_return problem(Complaints{wanted.error()});
+  const auto contact = read_guest(request.body);
+  if (!contact) co_return problem(contact.error());
+  const auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+  // Each order can name another address, and so is limited like a sign-up.
+  if (const auto wait_s = context.guest_orders.refuse(request.client, context.market.now()))
+    co_return too_many_requests(*wait_s);
+
+  const ShowId show = wanted->show_id();
+  const auto once = once_of(*key, request, session->user.text, "POST /api/guests/orders",
+                            order_fingerprint(context, *wanted, *contact), context.deadline());
+  Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms,
+                    scoped_to(show.slot(), *key, once)};
+  checkout.guest = details_of(context, request, show, *contact);
+  auto placing = place_as(context, request, *body, session->user, std::move(checkout));
+  const auto placed = co_await std::move(placing);
+  if (!placed) {
+    context.guest_orders.give_back(request.client);
+    co_return placed.error();
+  }
+  // A repeat gets the first link, even if that has been revoked.
+  auto response = private_json(
+      201, json_of([&](JsonWriter& json) {
+        json.begin_object().field("orderId", placed->id.hex());
+        json.field("token", signed_id(context.options.auth.key, TokenKind::guest, placed->id))
+            .end_object();
+      }));
+  response.header("Location", "/api/orders/" + placed->id.hex());
+  co_return response;
+}
+
+// POST /api/orders/:id/claim {token}  ->  200 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> post_claim(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto id = OrderId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  const auto link =
+      read_signed_id(context.options.auth.key, TokenKind::guest, body->text("token").value_or(""));
+  if (!link || link->id != id) co_return link_is_invalid();
+  auto claiming = result_of(claim_order(context.call_by(session->user), *id, link->epoch));
+  const auto order = co_await std::move(claiming);
+  if (!order)
+    co_return is(order.error(), Rejection::not_owner) ? link_is_invalid() : problem(order.error());
+  auto rendering = render_sale(context, *id, *order, {.is_buyer = true});
+  co_return co_await std::move(rendering);
+}
+
+}  // namespace
+}  // namespace guest_routes
+
+void add_guest_routes(Routes& routes) {
+  using namespace guest_routes;
+  routes.on("POST", "/api/guests", post_visitor, harmless_repeats)
+      .on("POST", "/api/guests/orders", post_guest_order, claims_key)
+      .on("POST", "/api/orders/:id/claim", post_claim, replayed_by(replay_sale));
+}
+
+}  // namespace usher::http

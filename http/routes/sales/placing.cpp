@@ -1,0 +1,61 @@
+#include "http/routes/sales/placing.hpp"
+
+#include <utility>
+
+#include "actors/market/core/sealing.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/order_request.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/codes/typed_code.hpp"
+#include "http/routes/shows/waiting_room.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+
+asio::awaitable<tl::expected<std::optional<ShopFileId>, Response>> terms_in(Context& context,
+                                                                            const JsonBody& body) {
+  const auto text = body.text("termsVersion");
+  if (text && text->empty()) co_return std::nullopt;
+  const ShopFileId terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
+  auto checking = result_of(require_terms(context.call_by({}), terms));
+  const auto known = co_await std::move(checking);
+  if (known) co_return std::optional{terms};
+  if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
+  co_return tl::unexpected{field_error(
+      code::invalid_order, "The shop has no such terms. Reload the page", "termsVersion")};
+}
+
+asio::awaitable<tl::expected<PlacedOrder, Response>> place_as(Context& context,
+                                                              const Request& request,
+                                                              const JsonBody& body, UserId caller,
+                                                              Checkout checkout) {
+  const ShowId show = checkout.wanted.show_id();
+  checkout.queue_token = queue_token(request, show);
+  if (body.find("termsVersion")) {
+    auto reading = terms_in(context, body);
+    const auto terms = co_await std::move(reading);
+    if (!terms) co_return tl::unexpected{terms.error()};
+    checkout.terms = *terms;
+  }
+  if (!checkout.wanted.code.empty()) {
+    auto finding = typed_code(context, request, caller, show, checkout.wanted.code);
+    auto found = co_await std::move(finding);
+    if (!found) co_return tl::unexpected{found.error()};
+    checkout.code = *std::move(found);
+  }
+  auto placing = result_of(place_order(context.call_by(std::move(caller)), std::move(checkout)));
+  auto placed = co_await std::move(placing);
+  if (!placed) co_return tl::unexpected{problem(placed.error())};
+  co_return *std::move(placed);
+}
+
+std::vector<std::string> order_fingerprint(const Context& context, const OrderRequest& wanted,
+                                           const Contact& contact) {
+  auto parts = order_fingerprint(wanted);
+  for (const std::string* text : {&contact.name, &contact.email, &contact.address, &contact.tax_id})
+    parts.push_back(hmac_of(context.options.auth.key, *text));
+  return parts;
+}
+
+}  // namespace usher::http

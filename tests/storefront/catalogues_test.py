@@ -1,0 +1,54 @@
+"""The server's catalogues have every message of its mail and PDFs, with the same arguments."""
+import json
+import re
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+CATALOGUES = sorted((ROOT / "actors/market/language/catalogues").glob("*.json"))
+LITERAL = r'"(?:[^"\\]|\\.)*"'
+
+
+def messages_in_source():
+    found = set()
+    for folder in ("mail", "invoices"):
+        for source in (ROOT / "actors/market" / folder).rglob("*.cpp"):
+            for call in re.findall(rf"\b(?:say|line)\(((?:\s*{LITERAL})+)", source.read_text()):
+                found.add("".join(json.loads(part) for part in re.findall(LITERAL, call)))
+    return found
+
+
+def arguments(message):
+    return set(re.findall(r"(?<!one )(?<!other )\{(\w+)[,}]", message))
+
+
+class Catalogues(unittest.TestCase):
+    def each(self, part):
+        return [json.loads(path.read_text())[part] for path in CATALOGUES]
+
+    def test_the_server_has_the_languages_of_the_page(self):
+        pages = {path.stem for path in (ROOT / "web/src/locales").glob("*.po")}
+        self.assertEqual({path.stem for path in CATALOGUES} | {"en"}, pages)
+
+    def test_every_message_is_translated_with_its_arguments(self):
+        for messages in self.each("messages"):
+            self.assertEqual(set(messages), messages_in_source())
+            for english, translation in messages.items():
+                self.assertEqual(arguments(translation), arguments(english), english)
+                self.assertEqual(translation.count("{"), translation.count("}"), english)
+
+    def test_a_pattern_has_only_marks_of_one_letter_that_its_english_text_fills(self):
+        for patterns in self.each("patterns"):
+            for english, translation in patterns.items():
+                self.assertNotRegex(english + translation, r"\{(?![A-Za-z]\})")
+                self.assertLessEqual(set(re.findall(r"\{.\}", translation)),
+                                     set(re.findall(r"\{.\}", english)))
+
+    def test_every_code_is_one_of_the_api(self):
+        described = (ROOT / "docs/openapi.yaml").read_text()
+        for codes in self.each("codes"):
+            self.assertEqual([code for code in codes if f"`{code}`" not in described], [])
+
+
+if __name__ == "__main__":
+    unittest.main()
