@@ -55,6 +55,11 @@ run() {
   if [ -n "$is_demo" ]; then
     need demo
     folder=$PWD/build/demo-data
+    if [ -z "${USHER_OPERATOR_TOKEN:-}" ]; then
+      USHER_OPERATOR_TOKEN=$(python3 -c 'import secrets; print(secrets.token_hex(16))')
+      echo "The operator token of this demo, for /operator: $USHER_OPERATOR_TOKEN"
+    fi
+    export USHER_OPERATOR_TOKEN
     arguments=(--set log.access=false "${arguments[@]}")  # it would bury the address and accounts
     exec > >(python3 -B scripts/demo.py)
   fi

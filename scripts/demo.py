@@ -1,6 +1,7 @@
 """Fills a new shop with shows. Reads the output of `usher serve` and passes it on."""
 import datetime
 import json
+import os
 import random
 import signal
 import subprocess
@@ -9,7 +10,7 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-from demo_posters import poster
+from demo_posters import logo, poster
 
 SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@example.com"
 PASSWORD = "demo-password"
@@ -17,16 +18,13 @@ ANNOUNCEMENT = "Usher serves "
 LAST_STARTUP_LINE = "Try: "
 
 
-class User:
-    def __init__(self, address: str, email: str) -> None:
+class Caller:
+    def __init__(self, address: str, token: str = "") -> None:
         self.address = address
         self.opener = urllib.request.build_opener(
             urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
-        credentials = {"email": email, "password": PASSWORD}
-        try:
-            self.call("POST", "/users/signup", credentials)
-        except urllib.error.HTTPError:
-            self.call("POST", "/users/signin", credentials)
+        if token:
+            self.opener.addheaders.append(("Authorization", f"Bearer {token}"))
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
         """A string is sent as CSV, bytes as a picture, and anything else as JSON."""
@@ -39,6 +37,16 @@ class User:
                                          method=method)
         with self.opener.open(request, timeout=60) as response:
             return json.load(response)
+
+
+class User(Caller):
+    def __init__(self, address: str, email: str) -> None:
+        super().__init__(address)
+        credentials = {"email": email, "password": PASSWORD}
+        try:
+            self.call("POST", "/users/signup", credentials)
+        except urllib.error.HTTPError:
+            self.call("POST", "/users/signin", credentials)
 
 
 def theatre() -> str:
@@ -100,7 +108,21 @@ def sell_some_seats(audience: User, show: str) -> None:
             audience.call("POST", f"/tickets/{tickets[0]}/resale", {"price": 20 + 2 * number})
 
 
+def give_identity(operator: Caller) -> None:
+    if "colour" in operator.call("GET", "/shop"):
+        return  # what the operator has set stays
+    operator.call("PUT", "/admin/shop",
+                  {"name": "Town Theatre", "colour": "#0b5d52", "email": "tickets@example.com"})
+    operator.call("PUT", "/admin/shop/logo", logo())
+    for page in ("imprint", "terms", "privacy"):
+        text = ("This shop is a **demo**. Its shows do not take place.\n\n"
+                f"The operator writes the {page} page in the control room, under Identity.")
+        operator.call("PUT", f"/admin/shop/pages/{page}", {"text": text})
+
+
 def fill(address: str) -> None:
+    if token := os.environ.get("USHER_OPERATOR_TOKEN"):
+        give_identity(Caller(address, token))
     seller = User(address, SELLER)
     User(address, BUYER)
     selling = {show["title"] for show in seller.call("GET", "/shows/mine")
@@ -127,7 +149,7 @@ def open_demo(address: str) -> str:
         detail = error.read().decode() if isinstance(error, urllib.error.HTTPError) else ""
         return f"The demo shows could not be created: {error} {detail}"
     return (f"\nThe demo is ready: {address}/shows\n"
-            f"Sign up, or sign in as {BUYER} or {SELLER} with the password {PASSWORD}")
+            f"Buy as a guest, or sign in as {BUYER} or {SELLER} with the password {PASSWORD}")
 
 
 def main() -> None:

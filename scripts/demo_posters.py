@@ -65,5 +65,16 @@ def poster(motif: str, title: str) -> bytes:
            f'<rect width="100%" height="100%" fill="{ground}"/>{draw()}'
            '<g font-family="Noto Serif Display, serif" font-weight="bold" font-size="136" '
            f'fill="#fff">{lines}</g></svg>')
+    return as_png(svg)
+
+
+def logo() -> bytes:
+    """Returns a PNG file of a stage with its curtains drawn back."""
+    return as_png('<svg xmlns="http://www.w3.org/2000/svg" width="160" height="160">'
+                  '<rect width="160" height="160" fill="#0b5d52"/>'
+                  '<path d="M80 22Q74 92 26 104V138H134V104Q86 92 80 22Z" fill="#f6d37a"/></svg>')
+
+
+def as_png(svg: str) -> bytes:
     return subprocess.run(["vips", "copy", "stdin", ".png"], input=svg.encode(),
                           stdout=subprocess.PIPE, check=True).stdout

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { fillDemo } from './support/demo';
 import { withNode } from './support/house';
 import { inspect } from './support/inspect';
+import { operator_token } from './support/node';
 
 const phone = { viewport: { width: 390, height: 844 } };
 const dream = { name: "A Midsummer Night's Dream", exact: true };
@@ -80,4 +81,55 @@ test('the page comes with the messages of one language', async () => {
   expect(await languagesFor({ 'Accept-Language': 'fr-CH, de-CH;q=0.9, en;q=0.8' })).toEqual(['de']);
   expect(await languagesFor({ 'Accept-Language': 'de', Cookie: 'a=b; usher_language=en' })).toEqual(['en']);
   expect(await languagesFor({ 'Accept-Language': 'fr' })).toEqual(['en']);
+});
+
+test.each([
+  { locale: 'en-US', more: /more/i, guest: 'Continue as a guest', pay: /^Pay \$/, name: 'Your name' },
+  { locale: 'de-DE', more: /mehr/i, guest: 'Weiter als Gast', pay: /zahlen$/i, name: 'Ihr Name' },
+])('in $locale, a visitor gets four seats on a phone in three screens, by keyboard', async (words) => {
+  const guest = await house.visitor({ ...phone, locale: words.locale });
+  const { page } = guest;
+  const press = async (name: string | RegExp) => {
+    const button = page.getByRole('button', { name }).first();
+    for (let tabs = 0; !(await button.evaluate((element) => element === document.activeElement)); ++tabs) {
+      expect(tabs).toBeLessThan(60);
+      await page.keyboard.press('Tab');
+    }
+    await page.keyboard.press('Enter');
+  };
+  const [show] = (await (await fetch(`${house.url}/api/shows?q=Midsummer`)).json()) as { id: string }[];
+  await guest.goto(`/shows/${show?.id}`);
+  for (let i = 0; i < 4; ++i) await press(words.more);
+  await press(words.guest);
+  await page.getByLabel(words.name).waitFor();
+  await page.keyboard.type('A. Parent');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type(guest.email);
+  await inspect(page, `guest-1-${words.locale}`);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: words.pay }).waitFor();
+  await inspect(page, `guest-2-${words.locale}`);
+  await press(words.pay);
+  await expect.poll(() => page.getByRole('img', { name: /^QR/ }).count()).toBe(4);
+  await inspect(page, `guest-3-${words.locale}`);
+});
+
+test('the page stays readable in both themes with any brand colour', async () => {
+  const operator = await house.visitor();
+  const { page } = operator;
+  await operator.goto('/operator?tab=identity');
+  await page.getByLabel('Operator token').fill(operator_token);
+  await page.getByRole('button', { name: 'Open' }).click();
+  const reader = await house.visitor();
+  for (const colour of ['#ffffff', '#000000', '#ffee00', '#0000ff']) {
+    await page.getByLabel('Colour').fill(colour);
+    await page.keyboard.press('Enter');
+    await page.getByText('Saved.').waitFor();
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await reader.page.emulateMedia({ colorScheme });
+      await reader.goto('/auth/signin');
+      await reader.page.getByLabel('E-mail').waitFor();
+      await inspect(reader.page, `colour-${colour.slice(1)}-${colorScheme}`);
+    }
+  }
 });

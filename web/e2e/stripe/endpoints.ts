@@ -73,7 +73,7 @@ export const endpoints = {
   'POST /v1/payment_methods': endpoint<Stripe.PaymentMethodCreateParams>('PaymentMethodCreateParams', (ledger, { card }) => ledger.createPaymentMethod(card?.token ?? '')),
   'POST /v1/payment_intents': endpoint<Stripe.PaymentIntentCreateParams>('PaymentIntentCreateParams', (ledger, params) => ledger.createIntent(params)),
   'POST /v1/payment_intents/:id/confirm': endpoint<Stripe.PaymentIntentConfirmParams>('PaymentIntentConfirmParams', (ledger, params, id) =>
-    ledger.confirm(find(ledger.intents, id), params.payment_method),
+    ledger.confirm(find(ledger.intents, id), params.confirmation_token ? ledger.useConfirmationToken(params.confirmation_token) : params.payment_method),
   ),
   'POST /v1/payment_intents/:id/cancel': endpoint('PaymentIntentCancelParams', (ledger, _, id) => ledger.cancel(find(ledger.intents, id))),
   'GET /v1/payment_intents/:id': endpoint('PaymentIntentRetrieveParams', (ledger, _, id) => find(ledger.intents, id)),

@@ -3,14 +3,18 @@ import type { BrowserContext } from 'playwright-core';
 import type { Ledger } from './ledger';
 
 export const card_numbers = { visa: '4242424242424242', chargeDeclined: '4000000000000002', threeDSecure2Required: '4000000000003220' };
+/** Typed instead of a card number, it stands for a method that leaves the page, such as iDEAL. */
+export const through_bank = 'bank';
 
 const stripe_js = `window.Stripe = () => ({
-  elements: () => ({ create: () => {
+  elements: (options) => {
+    window.standInOptions = options;
     const input = Object.assign(document.createElement('input'), { ariaLabel: 'Card number' });
-    return { input, mount: (target) => target.append(input), destroy: () => input.remove(), update() {} };
-  } }),
-  createPaymentMethod: ({ card, billing_details }) => standInPaymentMethod(card.input.isConnected ? card.input.value : '', billing_details.email),
-  handleNextAction: ({ clientSecret }) => new Promise((resolve) => {
+    return { input, update() {}, submit: async () => ({}), create: () => ({ mount: (target) => target.append(input), destroy: () => input.remove() }) };
+  },
+  createConfirmationToken: ({ elements: { input }, params }) => standInToken(input.isConnected ? input.value : '', params.return_url),
+  handleNextAction: ({ clientSecret }) => new Promise(async (resolve) => {
+    if (await standInRedirects()) return location.assign('https://bank.invalid/?' + clientSecret);
     const dialog = Object.assign(document.createElement('dialog'), { ariaLabel: '3-D Secure' });
     for (const textContent of ['Complete', 'Fail']) {
       const onclick = () => {
@@ -27,9 +31,16 @@ const stripe_js = `window.Stripe = () => ({
 const html = (body: string): { contentType: string; body: string } => ({ contentType: 'text/html', body: `<!doctype html><link rel="icon" href="data:,">${body}` });
 
 export async function interceptStripe(context: BrowserContext, ledger: Ledger): Promise<void> {
-  await context.exposeFunction('standInPaymentMethod', (number: string, email?: string) => {
-    const [card] = Object.entries(card_numbers).find(([, known]) => known === number) ?? [];
-    return card ? { paymentMethod: ledger.createPaymentMethod(`tok_${card}`, email) } : { error: { message: 'Your card number is incomplete.' } };
+  let returnUrl = ''; // of a payment through a bank's page
+  await context.exposeFunction('standInToken', (number: string, url: string) => {
+    returnUrl = number === through_bank ? url : '';
+    const [card] = returnUrl ? ['threeDSecure2Required'] : (Object.entries(card_numbers).find(([, known]) => known === number) ?? []);
+    return card ? { confirmationToken: ledger.createConfirmationToken(`tok_${card}`) } : { error: { message: 'Your card number is incomplete.' } };
+  });
+  await context.exposeFunction('standInRedirects', () => returnUrl !== '');
+  await context.route('https://bank.invalid/**', (route, request) => {
+    const secret = new URL(request.url()).search.slice(1);
+    return route.fulfill(html(`<button onclick="standInChallenge('${secret}', true).then(() => this.remove())">Approve</button><a href="${returnUrl}?payment_intent_client_secret=${secret}">Back to the shop</a>`));
   });
   await context.exposeFunction('standInChallenge', (clientSecret: string, passes: boolean) => {
     const paymentIntent = ledger.answerChallenge(clientSecret, passes);

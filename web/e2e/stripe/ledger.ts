@@ -35,6 +35,7 @@ export class Ledger {
   requiresCardPayments = false;
   onEvent: (event: WebhookEvent) => void = () => undefined;
   private readonly cardsById = new Map<string, Card>(); // of payment methods and charges
+  private readonly methodsByToken = new Map<string, string>();
   private readonly links = new Map<string, { account: Account; returnUrl: string }>();
   private unfunded: Refund[] = []; // pending, oldest first
 
@@ -52,6 +53,20 @@ export class Ledger {
     const id = newId('pm');
     this.cardsById.set(id, { ...this.card(token, 'tok_', 'card[token]'), email });
     return { id, object: 'payment_method', type: 'card', livemode: this.livemode };
+  }
+
+  createConfirmationToken(token: string): { id: string } {
+    const id = newId('ctoken');
+    this.methodsByToken.set(id, this.createPaymentMethod(token).id);
+    return { id };
+  }
+
+  /** Returns its payment method. A token works once. */
+  useConfirmationToken(id: string): string {
+    const method = this.methodsByToken.get(id);
+    if (!method) throw invalidParameter('confirmation_token', 'resource_missing', 'No such confirmation token.');
+    this.methodsByToken.delete(id);
+    return method;
   }
 
   createIntent(params: Stripe.PaymentIntentCreateParams): Intent {

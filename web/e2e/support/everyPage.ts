@@ -122,6 +122,9 @@ export async function everyPage(house: House): Promise<Tour> {
     then: (page) => openControlRoom(page, operator_token).then(() => then(page)),
   });
 
+  const imprint = JSON.stringify({ text: '# Town Theatre\n\n1 Market Square\nRegistered in Bonn' });
+  await fetch(`${house.url}/api/admin/shop/pages/imprint`, { method: 'PUT', body: imprint, headers: { Authorization: `Bearer ${operator_token}`, 'Content-Type': 'application/json' } });
+
   const places: Place[] = [
     { name: 'list', who: 'stranger', path: '/', shows: 'Two Ghosts and a' },
     { name: 'list-signed-in', who: 'ada', path: '/', shows: 'Your ticket' },
@@ -231,6 +234,10 @@ export async function everyPage(house: House): Promise<Tour> {
     }),
     operatorTab('money', (page) => page.getByText('No dispute is open.').waitFor()),
     operatorTab('support', (page) => page.getByText('No actions so far.').waitFor()),
+    { name: 'address-change', who: 'stranger', path: '/auth/address', shows: 'Your password' },
+    { name: 'gift-gone', who: 'stranger', path: '/gift', shows: 'This link is incomplete' },
+    { name: 'imprint', who: 'stranger', path: '/imprint', shows: 'Registered in Bonn' },
+    operatorTab('identity', (page) => page.getByLabel('Privacy page').waitFor()),
     operatorTab('mail', (page) => page.getByText('Outgoing mail').waitFor()),
   ];
 

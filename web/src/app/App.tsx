@@ -28,6 +28,7 @@ const office = () => import('./pages/organiser/office');
 const production = () => import('./pages/organiser/ManageProductionPage');
 
 const ListPage = early(list, 'ListPage');
+const LegalPage = later(() => import('./pages/LegalPage'), 'LegalPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
 const routes: Route[] = [
@@ -64,6 +65,11 @@ const routes: Route[] = [
   ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 8, label: msg`Invoices`, needs: 'manage' }],
   ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 9, label: msg`Organisation` }],
   ['/join', 'organiser', later(() => import('./pages/organiser/JoinPage'), 'JoinPage')],
+  ['/gift', 'buyer', later(() => import('./pages/GiftPage'), 'GiftPage')],
+  ['/auth/address', 'buyer', later(account, 'AddressPage')],
+  ['/imprint', 'buyer', LegalPage],
+  ['/terms', 'buyer', LegalPage],
+  ['/privacy', 'buyer', LegalPage],
 ];
 
 export function App({ client }: { client: QueryClient }) {

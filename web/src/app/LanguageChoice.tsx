@@ -2,13 +2,17 @@
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
-import { chooseLanguage, languages } from '@/lib/language';
+import { command } from '@/lib/api';
+import { chooseLanguage, languages, languageTag } from '@/lib/language';
+import { useCurrentUser } from '@/lib/session';
 import css from './Shell.module.css';
 
 const ownName = (language: string): string => new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
 
 export function LanguageChoice() {
-  const choose = useMutation({ mutationFn: chooseLanguage });
+  const user = useCurrentUser();
+  const forMail = useMutation({ mutationFn: () => command('PUT', '/api/users/language', { body: { language: languageTag() } }) });
+  const choose = useMutation({ mutationFn: chooseLanguage, onSuccess: () => user && forMail.mutate() });
   return (
     <div role="group" aria-label={t`Language`} className={css.languages}>
       {languages.map((language) => (

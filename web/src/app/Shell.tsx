@@ -9,6 +9,7 @@ import { isTransient } from '@/lib/api';
 import { useLiveState } from '@/lib/liveState';
 import { Link, navigate, useLocation, wayIn } from '@/lib/router';
 import { useConfig, useCurrentUser } from '@/lib/session';
+import { useShop } from '@/lib/shop';
 import { BrandMark, LightsIcon } from './Icons';
 import { LanguageChoice } from './LanguageChoice';
 import { AreaBar, BuyerNavigation } from './Navigation';
@@ -18,6 +19,7 @@ import { useTheme } from './theme';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
 
 export function Shell({ routes, area, notice, switcher, children }: { routes: Route[]; area: Area; notice: ReactNode; switcher: ReactNode; children: ReactNode }) {
+  const shop = useShop();
   const { path } = useLocation();
   useFocusOnNavigation(path);
   useFocusKept();
@@ -29,9 +31,9 @@ export function Shell({ routes, area, notice, switcher, children }: { routes: Ro
         </a>
         <header className={css.header}>
           <div className={`${css.inner} ${css.top}`}>
-            <Link to="/" className={css.brand} aria-label={t`Usher: tickets for sale`}>
-              <BrandMark />
-              Usher
+            <Link to="/" className={css.brand} aria-label={t`${{ name: shop.name }}: tickets for sale`}>
+              {shop.versions.logo ? <img alt="" src={`/api/shop/logo?v=${shop.versions.logo}`} /> : <BrandMark />}
+              <span data-long={shop.name.length > 10}>{shop.name}</span>
             </Link>
             {area === 'buyer' && <BuyerNavigation routes={routes} />}
             <Account />
@@ -149,11 +151,16 @@ function Announcer() {
 }
 
 function Footer() {
+  const { email, phone, versions } = useShop();
   const { gateway } = useConfig();
   return (
     <footer className={css.footer}>
       <div className={css.inner}>
-        <p>{t`No ticket is ever sold twice.`}</p>
+        <p>{email ? <a href={`mailto:${email}`}>{email}</a> : t`No ticket is ever sold twice.`}</p>
+        {phone && <p>{phone}</p>}
+        {versions.imprint && <Link to="/imprint">{t`Imprint`}</Link>}
+        {versions.terms && <Link to="/terms">{t`Terms`}</Link>}
+        {versions.privacy && <Link to="/privacy">{t`Privacy`}</Link>}
         {gateway === 'sandbox' && <p>{t`Sandbox: pretend cards, no real money.`}</p>}
         <p>
           <Link to="/account">{t`Your account`}</Link>

@@ -5,6 +5,7 @@ import { isTransient, waitAfter } from '@/lib/api';
 import { learnServerTime } from '@/lib/clock';
 import { default_search, keys, type Page, programme_path } from '@/lib/keys';
 import type { InitialState, Ticket } from '@/lib/schema';
+import { applyShop } from '@/lib/shop';
 
 const retry_ms_max = 5_000;
 
@@ -28,6 +29,7 @@ export function createQueryClient(initial: InitialState | null): QueryClient {
   learnServerTime(Date.parse(initial.serverTime));
   client.setQueryData(keys.session, initial.currentUser); // undefined: it is asked for
   client.setQueryData(keys.config, initial.config);
+  if (initial.shop) client.setQueryData(keys.shop, applyShop(initial.shop));
   if (initial.tickets) {
     const list: InfiniteData<Page<Ticket>, string> = { pages: [initial.tickets], pageParams: [''] };
     client.setQueryData(keys.ticketList(default_search), list);

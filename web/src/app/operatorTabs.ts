@@ -1,7 +1,7 @@
 // The tabs of the control room. They share one path, so that the page stays mounted and its charts keep their samples.
 import type { Place } from './routes';
 
-const labels = { support: 'Support', money: 'Money', mail: 'Mail', events: 'Events', engine: 'Engine' };
+const labels = { support: 'Support', money: 'Money', mail: 'Mail', identity: 'Identity', events: 'Events', engine: 'Engine' };
 
 export type OperatorTab = keyof typeof labels;
 

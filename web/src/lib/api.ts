@@ -3,9 +3,10 @@
 import { t } from '@lingui/core/macro';
 import { actsFor } from './actsFor';
 import { durationText } from './format';
+import { guestToken } from './guest';
+import { languageHeader } from './language';
 import type { ErrorEntry } from './schema';
 import { noteCompleteness } from './incomplete';
-import { reasonText } from './reasons';
 
 export class ApiError extends Error {
   constructor(
@@ -46,7 +47,7 @@ export const isStale = (error: unknown): error is ApiError => isRefusal(error, '
 
 /** What a person is told, one entry for each thing that is wrong. */
 export function errorEntries(error: unknown): ErrorEntry[] {
-  if (error instanceof ApiError && !isTransient(error)) return error.errors.map((entry) => ({ ...entry, message: reasonText(entry) }));
+  if (error instanceof ApiError && !isTransient(error)) return error.errors;
   if (hasStatus(error, 429) && error.retryAfterMs) return [{ message: t`Too many attempts. Try again in ${{ wait: durationText(error.retryAfterMs) }}.` }];
   if (isTransient(error)) return [{ message: t`The box office did not answer. Try again: it will only count once.` }];
   return [{ message: error instanceof Error ? error.message : t`Something went wrong here.` }];
@@ -103,13 +104,15 @@ export async function send<T>(method: Method, path: string, options: Options = {
   const headers = new Headers({
     Accept: 'application/json',
     Prefer: 'partial',
+    ...languageHeader(),
     ...(isPrivate ? actsFor(options.actsFor === undefined ? shown : options.actsFor) : {}),
   });
   if (options.body !== undefined) headers.set('Content-Type', 'application/json');
   if (options.idempotencyKey) headers.set('Idempotency-Key', options.idempotencyKey);
   if (options.ifMatch !== undefined) headers.set('If-Match', `"${options.ifMatch}${historyMark ?? ''}"`);
   if (options.organisation) headers.set('Usher-Organisation', options.organisation);
-  if (options.bearer) headers.set('Authorization', `Bearer ${options.bearer}`);
+  const bearer = options.bearer ?? (isPrivate && guestToken());
+  if (bearer) headers.set('Authorization', `Bearer ${bearer}`);
 
   const init: RequestInit = { method, headers };
   if (options.body !== undefined) init.body = JSON.stringify(options.body);
@@ -194,7 +197,7 @@ export async function command<T>(
   path: string,
   options: Options,
 ): Promise<T> {
-  const asNow = { actsFor: shown, ...options }; // also when somebody else signs in between two tries
+  const asNow = { actsFor: shown, bearer: guestToken(), ...options }; // also when somebody else signs in between two tries
   for (let tries = 0; ; ++tries) {
     try {
       return (await send<T>(method, path, asNow)).data;

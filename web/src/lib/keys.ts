@@ -13,6 +13,7 @@ export const programme_path = '/api/shows?limit=24';
 export const keys = {
   session: ['session'] as const,
   config: ['config'] as const,
+  shop: ['shop'] as const,
   shows: ['shows'] as const,
   show: (id: string) => ['shows', id] as const,
   production: (id: string) => ['shows', 'production', id] as const,

@@ -58,3 +58,8 @@ export function loadOrganiserMessages(): Promise<void> {
   parts_in_use.add('organiser');
   return load(i18n.locale, 'organiser');
 }
+
+/** The language with the browser's region, such as de-CH. */
+export const languageTag = (): string => i18n.locales?.[0] ?? i18n.locale;
+/** The server writes its errors, mail and PDFs in it. */
+export const languageHeader = (): Record<string, string> => ({ 'Usher-Language': languageTag() });

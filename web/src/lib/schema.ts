@@ -1,7 +1,7 @@
 // Short names for the shapes of docs/openapi.yaml. `npm run types` writes api-types.ts anew.
 import type { components } from './api-types';
 
-type Schemas = components['schemas'];
+export type Schemas = components['schemas'];
 
 export type Ticket = Schemas['Ticket'];
 export type Order = Schemas['Order'];

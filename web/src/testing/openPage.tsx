@@ -15,6 +15,7 @@ export function openPage(path: string, server: FakeServer, initial: Partial<Init
     tickets: null,
     ...(path === '/' ? { shows: [] } : {}),
     config,
+    shop: { name: 'Usher', email: '', phone: '', versions: {}, sendsMail: true, guestCheckout: false },
     serverTime: new Date().toISOString(),
     ...initial,
   };

@@ -65,7 +65,7 @@ function Sale({ show: withoutCode }: { show: Show }) {
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
       {show.soldOut && <Resales offers={resales} />}
       {isSelling && <CodeEntry code={code} />}
-      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
+      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} needsAccount={show.needsAccount} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
       {!show.soldOut && <Resales offers={resales} />}
     </>
   );

@@ -2,4 +2,4 @@
 export { SignInPage, SignUpPage } from './AccountPage';
 export { SignOutPage } from './SignOutPage';
 export { SettingsPage } from './SettingsPage';
-export { ConfirmPage, ForgotPage, ResetPage } from '@/features/accounts/Recovery';
+export { AddressPage, ConfirmPage, ForgotPage, ResetPage } from '@/features/accounts/Recovery';

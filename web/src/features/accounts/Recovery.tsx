@@ -6,7 +6,7 @@ import { type CommandField, CommandForm } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { announce } from '@/lib/announce';
-import { send } from '@/lib/api';
+import { command, send } from '@/lib/api';
 import { Link, navigate } from '@/lib/router';
 import type { User } from '@/lib/schema';
 import { becomes, useConfig } from '@/lib/session';
@@ -87,6 +87,23 @@ export function ConfirmPage(): ReactNode {
       <PageHead title={t`Confirm your address`} />
       {isSuccess ? <Notice tone="good">{t`Your address is confirmed.`}</Notice> : <ErrorNotice error={failureReason} />}
       <p><Link to="/account">{t`Your account`}</Link></p>
+    </Page>
+  );
+}
+
+export function AddressPage(): ReactNode {
+  const client = useQueryClient();
+  const change = async (values: Record<string, string>): Promise<void> => {
+    becomes(client, await command<User>('POST', '/api/users/address/complete', { body: { ...values, token: linkToken() }, actsFor: null }));
+    navigate('/account', { replace: true });
+    announce(t`The address is changed.`);
+  };
+  return (
+    <Page title={t`Confirm your address`} narrow>
+      <PageHead title={t`Confirm your address`} />
+      <Panel>
+        <CommandForm label={t`Change address`} fields={[{ name: 'password', label: t`Your password`, type: 'password', autoComplete: 'current-password' }]} run={change} />
+      </Panel>
     </Page>
   );
 }

@@ -47,6 +47,17 @@ export function Settings(): ReactNode {
           done={t`Your password is changed, and other devices are signed out.`}
         />
       </Section>
+      {sendsMail && (
+        <Section title={t`E-mail address`}>
+          <CommandForm
+            label={t`Change address`}
+            look="plain"
+            fields={[{ name: 'email', label: t`New e-mail address`, type: 'email', autoComplete: 'email' }, { name: 'password', label: t`Your password`, ...current_password }]}
+            run={(body) => send('POST', '/api/users/address', { body })}
+            done={t`Open the link that we have mailed to the new address.`}
+          />
+        </Section>
+      )}
       <Section title={t`Your data`}>
         <p>{t`Your account, orders, payments, listings and shows, as a JSON file.`}</p>
         <CommandForm label={t`Download your data`} look="plain" fields={[]} run={() => exportAccount(user?.id)} done={t`The file is complete.`} />

@@ -2,30 +2,26 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
-import { Field } from '@/components/Field';
-import { Form } from '@/components/Form';
-import { ErrorNotice, fieldErrors, Notice, outcomeProps } from '@/components/Notice';
-import { announce } from '@/lib/announce';
-import { isRefusal, send } from '@/lib/api';
+import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
+import { OwnFile } from '@/components/OwnFile';
+import { send } from '@/lib/api';
 import { formatDateTime, money, serial } from '@/lib/format';
-import { once } from '@/lib/intent';
+import { guestToken } from '@/lib/guest';
 import { keys } from '@/lib/keys';
-import { tidyPrice } from '@/lib/price';
+import { patiently } from '@/lib/patiently';
 import type { Pass } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
 import { timeBeside, venueTime } from '@/lib/venueTime';
+import type { Action } from './ActionForm';
 import css from './admission.module.css';
 import { QrCode } from './QrCode';
 
-const actionWords = () => ({
-  transfer: { open: t`Give away`, submit: t`Transfer ticket`, about: t`The recipient needs an account. Your code stops working, and you cannot take the ticket back.` },
-  resale: { open: t`Resell`, submit: t`Offer for resale`, about: t`The buyer gets a new code, and yours stops working.` },
-  code: { open: t`Replace code`, submit: t`Issue a new code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
-  giveBack: { open: t`Give back`, submit: t`Give the ticket back`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
-});
+const ActionForm = lazy(async () => ({ default: (await patiently(() => import('./ActionForm'))).ActionForm }));
+
+const actionLabels = () => ({ gift: t`Give away`, resale: t`Resell`, code: t`Replace code`, giveBack: t`Give back` });
 
 const passStates = () => ({
   valid: t`Admits one person, once. Keep the code private.`,
@@ -37,32 +33,18 @@ const passStates = () => ({
   resold: t`Sold to another buyer`,
 });
 
-const doneMessages = () => ({
-  transfer: t`The ticket was transferred.`,
-  resale: t`The ticket is offered for resale.`,
-  code: t`The ticket has a new code.`,
-  giveBack: t`The ticket was given back.`,
-});
-
-const paymentNotes = () => ({
-  payout: t`You are paid through your payout account, less the shop’s fee. The money may be held until after the show.`,
-  refund: t`The price is refunded to the card that you paid with.`,
-  giver: t`The price is refunded to the card that bought this ticket, which may not be yours.`,
-});
-
-type Action = keyof ReturnType<typeof actionWords>;
-
-export function PassCard({ pass }: { pass: Pass }): ReactNode {
+export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const [action, setAction] = useState<Action | null>(null);
   const [wasChanged, setWasChanged] = useState(false);
-  const endResale = useMutation({
-    mutationFn: () => send('DELETE', `/api/tickets/${pass.id}/resale`),
+  const withdraw = useMutation({
+    mutationFn: (offer: 'resale' | 'gift') => send('DELETE', `/api/tickets/${pass.id}/${offer}`),
+    onSuccess: () => setAction(null),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   const isOffered = pass.status === 'on_resale';
-  const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 ? ['transfer', 'code'] : ['transfer', 'resale', 'code'];
+  const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 || guestToken() ? ['gift', 'code'] : ['gift', 'resale', 'code'];
   if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
   const isReserved = pass.beingResold ?? pass.withdrawalPending;
   const isHeld = isReserved ?? pass.beingRefunded;
@@ -118,61 +100,29 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
             {t`A buyer has it on hold. The resale stops when the hold ends, unless they pay first. Until then the code does not admit. The seller can end the hold sooner.`}
           </Notice>
         )}
-        {pass.code && <a href={`/api/tickets/${pass.id}/ticket.pdf`}>{t`Download PDF`}</a>}
-        <ErrorNotice error={endResale.error} />
+        {pass.offeredAsGift && (
+          <Notice tone="wait" actions={<Button busy={withdraw.isPending} onClick={() => withdraw.mutate('gift')}>{t`Withdraw the gift`}</Button>}>
+            {t`Offered as a gift. Your code works until it is accepted.`}
+          </Notice>
+        )}
+        {pass.code && <OwnFile href={`/api/tickets/${pass.id}/ticket.pdf`} name={`tickets-${pass.id}`}>{t`Download PDF`}</OwnFile>}
+        <ErrorNotice error={withdraw.error} />
         {(isOffered || pass.status === 'valid') && !pass.withdrawalPending && (
           <div className={css.buttons}>
             {isOffered && (
-              <Button busy={endResale.isPending} onClick={() => endResale.mutate()}>
+              <Button busy={withdraw.isPending} onClick={() => withdraw.mutate('resale')}>
                 {t`Stop reselling`}
               </Button>
             )}
             {!isHeld && actions.map((each) => (
               <Button key={each} aria-expanded={action === each} onClick={() => setAction(action === each ? null : each)}>
-                {actionWords()[each].open}
+                {actionLabels()[each]}
               </Button>
             ))}
           </div>
         )}
-        {action && pass.code && !isHeld && <ActionForm key={action} pass={pass} action={action} close={close} />}
+        <Suspense fallback={null}>{action && pass.code && !isHeld && <ActionForm key={action} pass={pass} all={all} action={action} label={actionLabels()[action]} close={close} />}</Suspense>
       </div>
     </li>
-  );
-}
-
-function ActionForm({ pass, action, close }: { pass: Pass; action: Action; close: () => void }): ReactNode {
-  const client = useQueryClient();
-  const currency = useCurrency();
-  const [text, setText] = useState('');
-  const words = actionWords()[action];
-  const bodies = { transfer: { email: text.trim() }, resale: { price: tidyPrice(text, currency) }, code: {} };
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: async () => {
-      if (action === 'giveBack') await once(`give-back:${pass.orderId}:${pass.id}`, `/api/orders/${pass.orderId}/refunds`, { ticketIds: [pass.id] });
-      // Not retried: after a lost response, the reloaded ticket shows what happened.
-      else await send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] });
-    },
-    onSettled: () => void client.invalidateQueries({ queryKey: keys.orders }),
-    onSuccess: () => {
-      announce(doneMessages()[action]);
-      close();
-    },
-  });
-  const paidBy = pass.resalePaidBy === 'payout' ? 'payout' : pass.received ? 'giver' : 'refund';
-  const limit = pass.resaleLimit === undefined ? '' : t`At most ${{ price: money(pass.resaleLimit, currency) }}.`;
-  const input = { value: text, onChange: (event: { target: HTMLInputElement }) => setText(event.target.value) };
-  return (
-    <Form label={words.open} error={error} onSubmit={() => mutate()}>
-      <p>{words.about}</p>
-      <ErrorNotice error={error} fields={['email', 'price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
-      {action === 'transfer' && <Field label={t`Recipient’s e-mail`} inputMode="email" autoCapitalize="none" errors={fieldErrors(error, 'email')} {...input} />}
-      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}`} errors={fieldErrors(error, 'price')} {...input} />}
-      <div className={css.buttons}>
-        <Button type="submit" look="primary" busy={isPending}>
-          {words.submit}
-        </Button>
-        <Button onClick={close}>{t`Back`}</Button>
-      </div>
-    </Form>
   );
 }

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useEffect } from 'react';
 import { ErrorNotice, Notice } from '@/components/Notice';
+import { OwnFile } from '@/components/OwnFile';
 import { Empty, Section, TicketSkeletons } from '@/components/Page';
 import { useMore } from '@/components/useMore';
 import { sendForAll } from '@/lib/api';
@@ -22,15 +23,15 @@ function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
   const paths = orderId ? [`/api/orders/${orderId}/tickets`] : ['/api/wallet/received', '/api/wallet/bought'];
   return useQuery<Pass[]>({
     queryKey: [...keys.orders, 'passes', user, orderId, version],
-    enabled: user !== undefined,
+    enabled: user !== undefined || orderId !== undefined,
     staleTime: 0,
     refetchOnWindowFocus: true,
-    refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale' || pass.beingRefunded) ? poll_ms : false),
+    refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale' || pass.beingRefunded || pass.offeredAsGift) ? poll_ms : false),
     queryFn: async ({ signal }) => {
       const passes = (await Promise.all(paths.map((path) => sendForAll<Pass>(path, { signal, own: true })))).flat();
       // The saved passes stand in for those that an outage hides.
       if (!orderId && areListsIncomplete()) passes.push(...savedPasses(user).filter((saved) => !passes.some(({ id }) => id === saved.id)));
-      savePasses(user ?? '', passes, orderId);
+      if (user) savePasses(user, passes, orderId);
       return passes;
     },
   });
@@ -50,7 +51,7 @@ function PassList({ passes }: { passes: Pass[] }): ReactNode {
     <>
       <ul className={css.passes}>
         {shown.map((pass) => (
-          <PassCard key={pass.id + pass.orderId} pass={pass} />
+          <PassCard key={pass.id + pass.orderId} pass={pass} all={passes} />
         ))}
       </ul>
       {more}
@@ -70,7 +71,7 @@ export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; 
   return (
     <section className={css.stack} aria-label={t`Ticket codes`}>
       <PassList passes={passes} />
-      {passes.filter((pass) => pass.code).length > 1 && <a href={`/api/orders/${orderId}/tickets.pdf`}>{t`Download all as PDF`}</a>}
+      {passes.filter((pass) => pass.code).length > 1 && <OwnFile href={`/api/orders/${orderId}/tickets.pdf`} name={`tickets-${orderId}`}>{t`Download all as PDF`}</OwnFile>}
     </section>
   );
 }

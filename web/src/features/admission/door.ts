@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
 import { categoryAt } from '@/lib/categories';
 import { locale, serial } from '@/lib/format';
+import { languageHeader } from '@/lib/language';
 import { occasionText } from '@/lib/occasion';
-import { reasonText } from '@/lib/reasons';
 import type { DoorTicket, ErrorEntry, Ticket, TicketKeys } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { readStored, writeStored } from '@/lib/storage';
@@ -246,7 +246,7 @@ export class Door {
     const settled = { ...scan, code: undefined, label: ticket ? this.labelOf(ticket) : scan.label, settledAt: Date.now() };
     if (status === 201) return { ...settled, state: 'admitted' };
     if (status === 204) return { ...settled, state: 'undone' };
-    return { ...settled, state: otherwise, reason: body.admittedAt ? alreadyAdmitted(timeText(body.admittedAt), body.device) : body.errors?.map(reasonText)[0] };
+    return { ...settled, state: otherwise, reason: body.admittedAt ? alreadyAdmitted(timeText(body.admittedAt), body.device) : body.errors?.[0]?.message };
   }
 
   private async sendQueue(): Promise<void> {
@@ -269,7 +269,7 @@ export class Door {
 
   /** Null unless the shop itself gave a definite answer. Unlike lib/api.ts, it keeps a refusal's body. */
   private async request(method: string, path: string, content?: object): Promise<Reply | null> {
-    const headers = { 'Content-Type': 'application/json', ...(this.token ? { Authorization: `Bearer ${this.token}` } : {}), ...(this.organisation ? { 'Usher-Organisation': this.organisation } : {}) };
+    const headers = { 'Content-Type': 'application/json', ...languageHeader(), ...(this.token ? { Authorization: `Bearer ${this.token}` } : {}), ...(this.organisation ? { 'Usher-Organisation': this.organisation } : {}) };
     try {
       const response = await fetch(path, { method, headers, body: JSON.stringify(content), signal: AbortSignal.timeout(answer_ms_max) });
       const { status } = response;

@@ -54,14 +54,19 @@ export function OrderSearch({ children }: { children: Opened }): ReactNode {
           </div>
         </Form>
       </div>
-      {found && found.length > 0 && (
-        <ul className={css.rows} aria-label={t`Found orders`}>
-          {found.map((order) => (
-            <Row key={order.orderId} order={order} opened={children} />
-          ))}
-        </ul>
-      )}
+      {found && <FoundOrders found={found}>{children}</FoundOrders>}
     </Section>
+  );
+}
+
+export function FoundOrders({ found, children }: { found: Found[]; children: Opened }): ReactNode {
+  if (found.length === 0) return null;
+  return (
+    <ul className={css.rows} aria-label={t`Found orders`}>
+      {found.map((order) => (
+        <Row key={order.orderId} order={order} opened={children} />
+      ))}
+    </ul>
   );
 }
 

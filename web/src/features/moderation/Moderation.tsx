@@ -25,6 +25,14 @@ const audit_actions = {
   release_payout: 'Instructed to release held money',
   close_account: 'Closed account',
   approve_organisation: 'Approved organisation',
+  refund: 'Asked for a refund',
+  void_tickets: 'Voided tickets',
+  relist: 'Put tickets back on sale',
+  correct_address: 'Corrected address',
+  resend_tickets: 'Sent tickets again',
+  erase_contact: 'Erased contact',
+  search_orders: 'Searched orders',
+  change_identity: 'Changed identity',
   accept_opening: 'Instructed to end a review',
 };
 

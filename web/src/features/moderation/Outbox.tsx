@@ -14,7 +14,7 @@ import { useAdmin, useAdminList } from './useAdmin';
 
 const transports = { smtp: 'Sent by SMTP.', folder: 'Written to a folder.', off: 'Mail is off.' };
 
-const outcomes = {
+const outcomes: Record<string, string> = {
   rejected: 'Recipient refused',
   expired: 'Not delivered in time',
   suppressed: 'Held back by the limit on mail to one address',

@@ -1,7 +1,9 @@
 // What happened to the money of a paid order.
+import { t } from '@lingui/core/macro';
 import { lazy, type ReactNode, Suspense } from 'react';
 import { SaleStatus } from '@/components/SaleStatus';
 import { patiently } from '@/lib/patiently';
+import { Link } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { useSale } from './useSale';
 
@@ -13,6 +15,7 @@ export function AfterSale({ order }: { order: Order }): ReactNode {
   return (
     <>
       <SaleStatus isBuyer sale={sale} />
+      {sale.terms && <Link to={`/terms?version=${sale.terms.version}`}>{t`The terms of this order`}</Link>}
       <Suspense fallback={null}>{(sale.invoicePending || Boolean(sale.invoices?.length)) && <Invoices sale={sale} />}</Suspense>
     </>
   );

@@ -1,6 +1,7 @@
 // The invoice and the credit notes of a buyer's order.
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
+import { OwnFile } from '@/components/OwnFile';
 import { Panel } from '@/components/Page';
 import { money } from '@/lib/format';
 import type { Sale } from '@/lib/schema';
@@ -17,7 +18,7 @@ export function Invoices({ sale: { invoices = [], invoicePending } }: { sale: Sa
           <ul>
             {invoices.map(({ number, kind, url, total }) => (
               <li key={number}>
-                <a href={url}>{kind === 'invoice' ? t`Invoice ${number} (PDF)` : t`Credit note ${number} (PDF)`}</a>
+                <OwnFile href={url} name={number}>{kind === 'invoice' ? t`Invoice ${number} (PDF)` : t`Credit note ${number} (PDF)`}</OwnFile>
                 <span>{money(total, currency)}</span>
               </li>
             ))}

@@ -12,8 +12,8 @@ import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { occasionText } from '@/lib/occasion';
 import { patiently } from '@/lib/patiently';
-import { reasonText } from '@/lib/reasons';
 import { orderHistoryQuery, orderQuery } from './api';
+import { reasonText } from './declines';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
 import { hasNoTicketLeft, lossOf, totalOf, wasLost } from './summary';
@@ -49,6 +49,9 @@ const eventNames = () => ({
   contact_set: '',
   contact_erased: '',
   document_issued: '',
+  link_issued: '',
+  assigned: '',
+  terms_accepted: '',
 });
 
 const cancellations = () => ({

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
+import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { hasNoTicketLeft, isShowTakenDown, lossOf, wasLost } from './summary';
 
@@ -31,7 +32,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
   if (isPaid) {
     return (
-      <Notice tone="good" outcome title={order.tickets ? plural({ count: order.tickets.length }, { one: 'The ticket is yours', other: 'The tickets are yours' }) : t`It is yours`} actions={<ButtonLink to="/my-tickets">{t`My tickets`}</ButtonLink>}>
+      <Notice tone="good" outcome title={order.tickets ? plural({ count: order.tickets.length }, { one: 'The ticket is yours', other: 'The tickets are yours' }) : t`It is yours`} actions={!guestToken() && <ButtonLink to="/my-tickets">{t`My tickets`}</ButtonLink>}>
         {order.test ? t`This shop did not receive real money for it.` : t`Show the code below at the door.`}
       </Notice>
     );

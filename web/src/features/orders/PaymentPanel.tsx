@@ -5,6 +5,7 @@ import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, focusOutcome, Notice, outcomeProps } from '@/components/Notice';
+import { TermsNote } from '@/components/TermsNote';
 import { announce } from '@/lib/announce';
 import { hasStatus, isTransient } from '@/lib/api';
 import { useRemaining } from '@/lib/clock';
@@ -12,11 +13,12 @@ import { money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { useLiveState } from '@/lib/liveState';
 import { patiently } from '@/lib/patiently';
-import { reasonText } from '@/lib/reasons';
 import type { Order } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
+import { useShop } from '@/lib/shop';
 import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
 import type { Billing } from './BillingAddress';
+import { reasonText } from './declines';
 import type { SandboxToken } from './sandbox';
 import { SandboxCards } from './SandboxCards';
 import type { CardForm } from './stripe';
@@ -36,6 +38,7 @@ export interface Declined {
 
 export function PaymentPanel({ order, declined }: { order: Order; declined: Declined | null }) {
   const config = useConfig();
+  const { versions, paymentMethods } = useShop();
   const currency = useCurrency();
   const client = useQueryClient();
   const [chosen, setChosen] = useState<SandboxToken>(() => lastChosen(order) ?? 'tok_visa');
@@ -45,7 +48,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const refresh = () => client.invalidateQueries({ queryKey: keys.orders });
   const mutationKey = keys.order(order.id);
   // The cache may be a render ahead, when saving the address has just changed the order's version.
-  const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(client.getQueryData<Order>(mutationKey) ?? order, token), onSettled: refresh });
+  const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(client.getQueryData<Order>(mutationKey) ?? order, token, versions.terms), onSettled: refresh });
   // Stripe reads the card from its form, which has to stay on the page until then.
   const readCard = useMutation({ mutationFn: (form: CardForm) => form.tokenize(), onSuccess: (token) => pay.mutate(token) });
   // An invoice never changes, so an address that was typed is saved first, and a refused one stops the payment.
@@ -61,6 +64,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
 
   const [title, lead] =
     config.gateway === 'sandbox' ? [t`Pick a pretend card`, t`No real money is involved. Each card shows what a real bank might do.`]
+    : stripeKey && paymentMethods?.some((each) => each !== 'card') ? [t`Payment`, t`Your details go to Stripe, never to us.`]
     : stripeKey ? [t`Pay by card`, t`Your card details go to Stripe, never to us.`]
     : [t`This site takes cards through its API only`, t`Its operator has not set a publishable key for the card form.`];
 
@@ -100,6 +104,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
       <div className={css.pay}>
         {countdown}
         <ErrorNotice outcome error={payError} />
+        <TermsNote />
         <Button look="primary" wide onClick={() => pay.mutate('free')}>
           {t`Accept for free`}
         </Button>
@@ -125,9 +130,10 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         {config.gateway === 'sandbox' && <SandboxCards chosen={chosen} onChoose={setChosen} />}
         {stripeKey && (
           <Suspense fallback={null}>
-            <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} onReady={setCardForm} />
+            <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} total={totalOf(order)} onReady={setCardForm} />
           </Suspense>
         )}
+        <TermsNote />
         <Button
           look="primary"
           wide

@@ -43,17 +43,19 @@ function StripeChallenge({ orderId, publishableKey, secret }: { orderId: string;
   const client = useQueryClient();
   const { mutate, isPending, isError } = useMutation({
     // Sync after an error too: Stripe.js throws if the challenge was answered before a reload.
-    mutationFn: () => runChallenge(publishableKey, secret).finally(() => sync(orderId)),
+    mutationFn: (opens: boolean) => (opens ? runChallenge(publishableKey, secret) : Promise.resolve()).finally(() => sync(orderId)),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   useEffect(() => {
-    const timer = setTimeout(() => mutate()); // cancellable, so that a remount opens one dialog
+    // A buyer who has come back from the bank's page is not sent there again.
+    const isBack = new URLSearchParams(window.location.search).get('payment_intent_client_secret') === secret || (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined)?.type === 'back_forward';
+    const timer = setTimeout(() => mutate(!isBack)); // cancellable, so that a remount opens one dialog
     return () => clearTimeout(timer);
-  }, [mutate]);
+  }, [mutate, secret]);
   return (
     <>
       {isError && <Notice tone="bad">{t`The confirmation did not finish. Check that nothing blocks js.stripe.com, and try again.`}</Notice>}
-      <Button look="primary" wide busy={isPending} onClick={() => mutate()}>
+      <Button look="primary" wide busy={isPending} onClick={() => mutate(true)}>
         {t`Open the bank’s window`}
       </Button>
     </>

@@ -2,21 +2,25 @@ import { t } from '@lingui/core/macro';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
-import { useCurrentUser } from '@/lib/session';
+import { useCurrency, useCurrentUser } from '@/lib/session';
+import { useShop } from '@/lib/shop';
 import css from './OrderView.module.css';
-import { type CardForm, mountCard } from './stripe';
+import { type CardForm, mountCard, mountPayment } from './stripe';
 
 interface Props {
   publishableKey: string;
   usesIntents: boolean;
+  total: number;
   onReady: (form: CardForm | null) => void;
 }
 
-export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
+export function StripeCard({ publishableKey, usesIntents, total, onReady }: Props) {
   const target = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'loading' | 'ready' | 'failed'>('loading');
   const [attempt, setAttempt] = useState(0);
   const email = useCurrentUser()?.email;
+  const methods = useShop().paymentMethods;
+  const { code, decimals } = useCurrency();
   const ready = useRef(onReady);
   useEffect(() => {
     ready.current = onReady;
@@ -26,7 +30,8 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
     let gone = false;
     const element = target.current;
     if (!element) return;
-    mountCard(publishableKey, usesIntents, element, email).then(
+    const mounting = methods ? mountPayment(publishableKey, element, total, { code, decimals }, methods) : mountCard(publishableKey, usesIntents, element, email);
+    mounting.then(
       (mounted) => {
         if (gone) return mounted.remove();
         form = mounted;
@@ -40,7 +45,7 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
       form?.remove();
       ready.current(null);
     };
-  }, [publishableKey, usesIntents, email, attempt]);
+  }, [publishableKey, usesIntents, email, attempt, methods, total, code, decimals]);
 
   const again = () => {
     setState('loading');

@@ -64,9 +64,9 @@ export async function placeOrder({ id, version }: Ticket): Promise<Order> {
 
 const payment = ({ id, version }: Order) => `pay:${id}:${version}`;
 
-/** `card` is a payment method (pm_...) or a card token. */
-export function payOrder(order: Order, card: string): Promise<Payment> {
-  return once<Payment>(payment(order), '/api/payments', { [card.startsWith('pm_') ? 'paymentMethod' : 'token']: card, orderId: order.id });
+/** `card` is a payment method (pm_...), a confirmation token or a card token. */
+export function payOrder(order: Order, card: string, termsVersion?: string): Promise<Payment> {
+  return once<Payment>(payment(order), '/api/payments', { [card.startsWith('pm_') ? 'paymentMethod' : 'token']: card, orderId: order.id, termsVersion });
 }
 
 /** The card whose payment had no definite answer when the page was left. */

@@ -1,11 +1,20 @@
-// Stripe's card field, loaded from Stripe when the node has a key for it. Card numbers stay in Stripe's frame.
+// Stripe's forms, loaded from Stripe when the node has a key for it. Card numbers stay in Stripe's frame.
+import type { Currency } from '@/lib/format';
+
 interface StripeElement {
   mount(target: HTMLElement): void;
   destroy(): void;
   update(options: { style: object }): void;
 }
+interface StripeElements {
+  create(type: 'card' | 'payment', options?: object): StripeElement;
+  update(options: { appearance: object }): void;
+  submit(): Promise<{ error?: { message?: string } }>;
+}
+
 interface StripeApi {
-  elements(): { create(type: 'card', options: { style: object; hidePostalCode?: boolean }): StripeElement };
+  elements(options?: object): StripeElements;
+  createConfirmationToken(options: { elements: StripeElements; params: { return_url: string } }): Promise<{ confirmationToken?: { id: string }; error?: { message?: string } }>;
   createToken(element: StripeElement): Promise<{ token?: { id: string }; error?: { message?: string } }>;
   createPaymentMethod(options: { type: 'card'; card: StripeElement; billing_details: { email?: string } }): Promise<{ paymentMethod?: { id: string }; error?: { message?: string } }>;
   handleNextAction(options: { clientSecret: string }): Promise<{ error?: { message?: string } }>;
@@ -40,7 +49,7 @@ async function connect(key: string, usesIntents: boolean): Promise<StripeApi> {
   return window.Stripe(key, { locale: document.documentElement.lang });
 }
 
-/** Shows the bank's 3-D Secure dialog until it closes. Only the server decides whether the order is paid. */
+/** Shows the bank's dialog until it closes, or leaves for the bank's page. Only the server decides whether the order is paid. */
 export async function runChallenge(key: string, clientSecret: string): Promise<void> {
   const { error } = await (await connect(key, true)).handleNextAction({ clientSecret });
   if (error) throw new Error(error.message);
@@ -49,6 +58,44 @@ export async function runChallenge(key: string, clientSecret: string): Promise<v
 export interface CardForm {
   tokenize(): Promise<string>; // throws an Error with Stripe's words
   remove(): void;
+}
+
+function watchTheme(onChange: () => void): () => void {
+  const choice = new MutationObserver(onChange);
+  choice.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  const system = window.matchMedia?.('(prefers-color-scheme: dark)');
+  system?.addEventListener('change', onChange);
+  return () => {
+    choice.disconnect();
+    system?.removeEventListener('change', onChange);
+  };
+}
+
+// Where Stripe's unit is not the currency's own, as in actors/market/payments/stripe_amounts.cpp.
+const stripe_decimals: Record<string, number> = { isk: 2, ugx: 2, mga: 0 };
+
+/** The Payment Element, which offers wallets and banks as well as cards. */
+export async function mountPayment(key: string, target: HTMLElement, total: number, { code, decimals }: Currency, methods: string[]): Promise<CardForm> {
+  const stripe = await connect(key, true);
+  const look = (): { appearance: object } => ({ appearance: { theme: getComputedStyle(target).colorScheme === 'dark' ? 'night' : 'stripe' } });
+  const amount = Math.round(total * 10 ** (stripe_decimals[code] ?? decimals));
+  const elements = stripe.elements({ mode: 'payment', amount, currency: code, allowedPaymentMethodTypes: methods, captureMethod: 'automatic', ...look() });
+  const payment = elements.create('payment');
+  payment.mount(target);
+  const stopWatching = watchTheme(() => elements.update(look()));
+  return {
+    async tokenize() {
+      const submitted = await elements.submit();
+      if (submitted.error) throw new Error(submitted.error.message);
+      const { confirmationToken, error } = await stripe.createConfirmationToken({ elements, params: { return_url: window.location.origin + window.location.pathname } });
+      if (!confirmationToken) throw new Error(error?.message ?? '');
+      return confirmationToken.id;
+    },
+    remove() {
+      stopWatching();
+      payment.destroy();
+    },
+  };
 }
 
 /** With `email`, the buyer can be told of a refund even if a restore loses the account. */
@@ -61,11 +108,7 @@ export async function mountCard(key: string, usesIntents: boolean, target: HTMLE
   };
   const card = stripe.elements().create('card', style());
   card.mount(target);
-  const relight = () => card.update(style());
-  const lights = new MutationObserver(relight);
-  lights.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-  const dusk = window.matchMedia?.('(prefers-color-scheme: dark)');
-  dusk?.addEventListener('change', relight);
+  const stopWatching = watchTheme(() => card.update(style()));
   return {
     async tokenize() {
       if (usesIntents) {
@@ -78,8 +121,7 @@ export async function mountCard(key: string, usesIntents: boolean, target: HTMLE
       return token.id;
     },
     remove() {
-      lights.disconnect();
-      dusk?.removeEventListener('change', relight);
+      stopWatching();
       card.destroy();
     },
   };

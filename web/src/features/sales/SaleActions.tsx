@@ -1,4 +1,4 @@
-// Refunds a sale's tickets or an amount, or voids tickets without a refund.
+// Refunds a sale's tickets or an amount, voids tickets without a refund, or puts void ones back on sale.
 import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
@@ -12,7 +12,7 @@ import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
-import { type RefundRequest, refundSale, voidTickets } from './api';
+import { type RefundRequest, refundSale, relistTickets, voidTickets } from './api';
 import { endsAllTickets, isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
 import css from './sales.module.css';
 
@@ -21,7 +21,9 @@ interface Props {
   operatorToken?: string;
 }
 
-type Action = 'tickets' | 'amount' | 'void';
+type Action = 'tickets' | 'amount' | 'void' | 'relist';
+
+const voidOnes = (sale: Sale): Item[] => (sale.operatorRefunds || sale.showCancelled ? [] : sale.items.filter(({ status }) => status === 'void'));
 
 // These buttons only open and close the forms, so a double click changes nothing.
 export function SaleActions(props: Props): ReactNode {
@@ -36,23 +38,26 @@ export function SaleActions(props: Props): ReactNode {
       {label}
     </Button>
   );
-  const [forTickets, forAmount, forVoid] = [
+  const [forTickets, forAmount, forVoid, forRelist] = [
     !isDisputed(sale) && hasRefund && toggle('tickets', open === 'tickets' ? t`Do not refund` : tickets.length > 0 ? t`Refund…` : t`Refund again…`),
     !isDisputed(sale) && (sale.refundable ?? 0) > 0 && toggle('amount', t`Refund an amount…`),
     mayVoid && tickets.some(isValid) && toggle('void', t`Void without a refund…`),
+    mayVoid && voidOnes(sale).length > 0 && toggle('relist', t`Put back on sale…`),
   ];
-  if (!forTickets && !forAmount && !forVoid) return null;
+  if (!forTickets && !forAmount && !forVoid && !forRelist) return null;
   return (
     <>
       <div className={css.actions}>
         {forTickets}
         {forAmount}
         {forVoid}
+        {forRelist}
       </div>
       {sale.boxOffice && sale.total > 0 && (open === 'tickets' || open === 'amount') && <Notice tone="wait">{t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}</Notice>}
       {open === 'tickets' && <TicketRefund {...props} />}
       {open === 'amount' && <AmountRefund {...props} />}
       {open === 'void' && <Voiding {...props} />}
+      {open === 'relist' && <Relisting {...props} />}
       {props.operatorToken && sale.payout && (open === 'tickets' || open === 'amount') && <p className={css.meta}>{t`If the seller’s money does not cover it, the shop pays and the seller owes it.`}</p>}
     </>
   );
@@ -179,6 +184,25 @@ function Voiding({ sale, operatorToken }: Props): ReactNode {
     <>
       {choice}
       <div className={css.narrow}>{ids.length > 0 && <CommandForm label={t({ message: 'Void', context: 'action' })} look="danger" fields={[reason]} confirm={question} run={run} />}</div>
+    </>
+  );
+}
+
+function Relisting({ sale, operatorToken }: Props): ReactNode {
+  const client = useQueryClient();
+  const { chosen, choice } = useTicketChoice(voidOnes(sale));
+  const ids = chosen.map(({ ticketId }) => ticketId);
+  const question = {
+    question: plural({ count: ids.length }, { one: 'Put this ticket back on sale?', other: 'Put # tickets back on sale?' }),
+    consequence: t`Anybody can buy the place at once. If a chargeback is reversed later, its buyer is refunded instead of getting the ticket back.`,
+    yes: t`Yes, put back on sale`,
+    no: t`Back`,
+  };
+  const run = (): Promise<Sale> => relistTickets(sale, ids, operatorToken).finally(() => client.invalidateQueries({ queryKey: keys.orders }));
+  return (
+    <>
+      {choice}
+      <div className={css.narrow}>{ids.length > 0 && <CommandForm label={t`Put back on sale`} fields={[]} confirm={question} run={run} />}</div>
     </>
   );
 }

@@ -88,3 +88,7 @@ export function refundSale({ orderId, refunds }: Sale, request: RefundRequest, b
 export function voidTickets({ orderId }: Sale, ticketIds: string[], reason: string, bearer?: string): Promise<Sale> {
   return once<Sale>(`void:${orderId}`, `/api/orders/${orderId}/void`, { ticketIds, reason }, by(bearer));
 }
+
+export function relistTickets({ orderId }: Sale, ticketIds: string[], bearer?: string): Promise<Sale> {
+  return once<Sale>(`relist:${orderId}`, `/api/orders/${orderId}/relist`, { ticketIds }, by(bearer));
+}

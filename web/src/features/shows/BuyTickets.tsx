@@ -1,20 +1,24 @@
 // One order for any mix of quantities and chosen seats.
 import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useCallback, useMemo, useState } from 'react';
+import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { Select } from '@/components/Select';
+import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
 import { isRefusal } from '@/lib/api';
 import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
+import { patiently } from '@/lib/patiently';
 import { navigate, wayIn } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency, useCurrentUser } from '@/lib/session';
+import { useShop } from '@/lib/shop';
+import { readStored } from '@/lib/storage';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
@@ -26,6 +30,8 @@ import { fullPriceOf, includedText, priceToPay } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
 import { type Cart, forgetCart, useCart } from './useCart';
+
+const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
 
 const order_tickets_max = 100;
 
@@ -210,8 +216,11 @@ function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): object[] 
 function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hall: Hall | undefined; label: string | null; code: string | undefined }) {
   const user = useCurrentUser();
   const client = useQueryClient();
+  const { guestCheckout, versions } = useShop();
+  const [isAsking, setAsking] = useState(false);
+  const bodyOf = (sent: { cart: Cart; code: string | undefined }): object => ({ showId: show.id, items: itemsOf(offers, sent.cart, hall), code: sent.code, termsVersion: versions.terms });
   const reserve = useMutation({
-    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', { showId: show.id, items: itemsOf(offers, sent.cart, hall), code: sent.code }),
+    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', bodyOf(sent)),
     onSuccess: () => {
       forgetCart(show.id);
       void client.invalidateQueries({ queryKey: keys.myOrders });
@@ -219,18 +228,27 @@ function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hal
   });
   const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
   const isReady = label !== null && (seats.length === 0 || hall !== undefined);
+  const isGuest = user === null && guestCheckout && !show.needsAccount;
+  const start = (): void => (isGuest ? setAsking(true) : reserve.mutate({ cart, code }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) }));
+  const lastOrder = isGuest && readStored<string>('local', `usher:ordered:${show.id}`);
   return (
     <>
       <ErrorNotice error={reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
-      {user === null ? (
-        <ButtonLink look="primary" to={wayIn()}>
-          {t`Sign in to buy`}
-        </ButtonLink>
+      {show.needsAccount && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
+      {isGuest && isAsking && isReady ? (
+        <Suspense fallback={null}>
+          <GuestForm showId={show.id} label={label} order={bodyOf({ cart, code })} />
+        </Suspense>
       ) : (
-        <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={() => reserve.mutate({ cart, code }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) })}>
-          {label ?? t`Choose your tickets`}
-        </Button>
+        (user !== null || isGuest) && (
+          <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={start}>
+            {label && isGuest ? t`Continue as a guest` : (label ?? t`Choose your tickets`)}
+          </Button>
+        )
       )}
+      {isReady && (user || isAsking) && <TermsNote />}
+      {user === null && <ButtonLink look={isGuest ? 'quiet' : 'primary'} to={wayIn()}>{t`Sign in to buy`}</ButtonLink>}
+      {lastOrder && !label && <ButtonLink to={`/orders/${lastOrder}`}>{t`Go to your last order`}</ButtonLink>}
     </>
   );
 }

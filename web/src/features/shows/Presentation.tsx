@@ -15,7 +15,7 @@ export function Presentation({ of: { picture, description, descriptionHtml, orga
       <div>
         {children}
         {/* The server has made this HTML from Markdown, with nothing that runs or loads. */}
-        {descriptionHtml ? <div className={css.description} dir="auto" dangerouslySetInnerHTML={{ __html: descriptionHtml }} /> : description && <p dir="auto">{description}</p>}
+        {descriptionHtml ? <div className="prose" dir="auto" dangerouslySetInnerHTML={{ __html: descriptionHtml }} /> : description && <p dir="auto">{description}</p>}
         {organizer && <p dir="auto">{t`Presented by ${organizer}`}</p>}
       </div>
     </div>

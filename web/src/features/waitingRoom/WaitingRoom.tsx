@@ -9,6 +9,8 @@ import type { components } from '@/lib/api-types';
 import { durationText, formatCount, formatSoon } from '@/lib/format';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
+import { useShop } from '@/lib/shop';
+import { asVisitor } from '@/lib/visitor';
 
 type Place = components['schemas']['QueuePlace'];
 
@@ -22,17 +24,20 @@ const openingText = (ms: number): string =>
     ? t`The sale opens in less than a minute. Everyone here by then is put in random order.`
     : t`The sale opens in about ${{ duration: roughly(ms) }}. Everyone here by then is put in random order.`;
 
-export function WaitingRoom({ showId, meanwhile, children }: { showId: string; meanwhile?: ReactNode; children?: ReactNode }): ReactNode {
+export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { showId: string; needsAccount?: boolean; meanwhile?: ReactNode; children?: ReactNode }): ReactNode {
   const user = useCurrentUser();
   const client = useQueryClient();
   const queryKey = ['queue', showId, user?.id];
-  const visit = async (method: 'POST' | 'GET' | 'DELETE'): Promise<Place> =>
-    (await send<Place>(method, `/api/shows/${showId}/queue`, { own: true, fresh: true })).data;
+  const isVisitor = useShop().guestCheckout && user === null && !needsAccount;
+  const visit = (method: 'POST' | 'GET' | 'DELETE'): Promise<Place> => {
+    const request = async (bearer?: string): Promise<Place> => (await send<Place>(method, `/api/shows/${showId}/queue`, { own: true, fresh: true, bearer })).data;
+    return isVisitor ? asVisitor(request) : request();
+  };
   const { data: place, error } = useQuery({
     queryKey,
     // Only the first request joins, so a forgotten tab does not queue again and again.
     queryFn: () => visit(client.getQueryData(queryKey) ? 'GET' : 'POST'),
-    enabled: Boolean(user),
+    enabled: Boolean(user) || isVisitor,
     gcTime: 0,
     retry: false, // the interval repeats it without backing off, which could cost the turn
     refetchInterval: ({ state }) => (state.error ? retry_ms : (state.data?.pollInMs ?? false)),
@@ -47,7 +52,7 @@ export function WaitingRoom({ showId, meanwhile, children }: { showId: string; m
       {meanwhile}
     </>
   );
-  if (user === null) {
+  if (user === null && !isVisitor) {
     return waiting(
       <Notice title={t`This show has a waiting room`} actions={<ButtonLink look="primary" to={wayIn()}>{t`Sign in to join`}</ButtonLink>}>
         {t`Sign in to take a place. Everyone who joins before the sale opens has the same chance.`}
@@ -77,6 +82,7 @@ export function WaitingRoom({ showId, meanwhile, children }: { showId: string; m
         <Notice tone="wait" title={place.position ? t`You are number ${{ position: formatCount(place.position) }} in line` : t`You are in the waiting room`} actions={action}>
           <p>{place.position ? estimateText(place.estimatedWaitMs ?? 0) : openingText(place.opensInMs ?? 0)}</p>
           <p>{t`Keep this page open. Reloading it does not cost your place.`}</p>
+          {isVisitor && <p>{t`Signing in would cost it. You can add your order to an account afterwards.`}</p>}
         </Notice>
       )}
       <ErrorNotice error={change.error} />

@@ -8,19 +8,24 @@ import { Outbox } from '@/features/moderation/Outbox';
 import { ControlRoom } from '@/features/operator/ControlRoom';
 import { Engine } from '@/features/operator/Engine';
 import { Events } from '@/features/operator/Events';
+import { Identity } from '@/features/operator/Identity';
 import type { Readings } from '@/features/operator/samples';
 import { OperatorPayments } from '@/features/sales/OperatorPayments';
 import { useLocation } from '@/lib/router';
 import { type OperatorTab, tabIn } from '../../operatorTabs';
+import { OrderSupport } from './OrderSupport';
 
 const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
   support: {
-    lead: 'Accounts, organisations, listings, shows and holds, with the audit log.',
+    lead: 'Orders, accounts, organisations, listings, shows and holds, with the audit log.',
     content: (token) => (
-      <Moderation token={token}>
-        <Organisations token={token} />
-        <OperatorHolds token={token} />
-      </Moderation>
+      <>
+        <OrderSupport token={token} />
+        <Moderation token={token}>
+          <Organisations token={token} />
+          <OperatorHolds token={token} />
+        </Moderation>
+      </>
     ),
   },
   money: {
@@ -33,6 +38,7 @@ const tabs: Record<OperatorTab, { lead: string; content: (token: string, reading
     ),
   },
   mail: { lead: 'Mail that waits to be sent, and mail that has failed.', content: (token) => <Outbox token={token} /> },
+  identity: { lead: 'How the shop appears on its pages, in its mail and on its tickets.', content: (token) => <Identity token={token} /> },
   events: { lead: 'What is committed, and who subscribes to it.', content: (token, { latest }) => <Events token={token} stats={latest.stats} /> },
   engine: { lead: 'What this node is doing, second by second.', content: (token, readings) => <Engine token={token} {...readings} /> },
 };

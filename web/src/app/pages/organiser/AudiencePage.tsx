@@ -6,6 +6,7 @@ import { Notice } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { Page, PageHead, Section } from '@/components/Page';
 import { Messages } from '@/features/audience/Messages';
+import { OrderMail } from '@/features/audience/OrderMail';
 import { type Buyer, type Found, OrderSearch } from '@/features/audience/OrderSearch';
 import type { Contact } from '@/features/boxOffice/ContactFields';
 import { CorrectContact, EraseContact, voidsPrintedTickets } from '@/features/boxOffice/ContactForms';
@@ -81,6 +82,7 @@ function OpenSale({ order, loaded, onNewContact }: OrderProps & { loaded: Sale }
           />
         </>
       )}
+      <OrderMail sale={sale} mayAct={isAtCounter} onNewAddress={(email) => onNewContact({ ...order.buyer, email })} />
       {isAtCounter && sale.showId && sale.items.some(isValid) && <MoveSeats sale={sale} showId={sale.showId} />}
     </SaleCard>
   );

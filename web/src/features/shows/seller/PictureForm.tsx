@@ -8,16 +8,16 @@ import { ErrorNotice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
 import { isRefusal, send } from '@/lib/api';
+import { putFile } from '@/lib/putFile';
 import { keyOf, pathOf, type Staged } from '../api';
 import css from '../shows.module.css';
-import { putFile } from './upload';
 
 const picture_bytes_max = 20 * 1024 * 1024;
 
 async function sendPicture(path: string, file: File, onProgress: (share: number) => void): Promise<Staged> {
   const tooLarge = new Error(t`The picture is too large. It can have 20 MiB and 70 megapixels.`);
   if (file.size > picture_bytes_max) throw tooLarge;
-  return putFile<Staged>(path, file, 'application/octet-stream', onProgress).catch((error: unknown) => {
+  return putFile<Staged>(path, file, { 'Content-Type': 'application/octet-stream' }, onProgress).catch((error: unknown) => {
     if (isRefusal(error, 'picture_too_large', 413)) throw tooLarge;
     if (isRefusal(error, 'invalid_picture', 415) || isRefusal(error, 'invalid_picture', 400)) throw new Error(t`This file is damaged, or is not a JPEG, PNG or WebP picture. Save it again as a JPEG file.`);
     throw error;

@@ -77,9 +77,9 @@ export function AisleChoices({ found: { warnings = [], warningCount = 0 }, sourc
           title={t`The seat numbers suggest ${plural({ count: warningCount }, { one: '# missing aisle', other: '# missing aisles' })}`}
           actions={warningCount > 1 && <Button onClick={() => choose('all')}>{t`Add all ${plural({ count: warningCount }, { one: '# aisle', other: '# aisles' })}`}</Button>}
         >
-          {warnings.map(({ id, message }) => (
+          {warnings.map(({ id, section, row, seats }) => (
             <p key={id} className={css.row}>
-              <span id={`seat-warning-${id}`}>{message}</span>
+              <span id={`seat-warning-${id}`}>{t`${{ place: section ? t`${section}, row ${row}` : t`Row ${row}` }}: seats ${{ first: seats[0] ?? '' }} and ${{ second: seats[1] ?? '' }} will be sold as neighbours`}</span>
               <Button look="quiet" aria-describedby={`seat-warning-${id}`} onClick={() => add(id)}>
                 {t`Add an aisle`}
               </Button>

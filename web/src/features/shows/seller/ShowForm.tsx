@@ -1,9 +1,10 @@
 // Creates or edits a show or a production. An edit sends only what was typed, and times stay text in the venue's zone.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type InputHTMLAttributes, useId, useMemo, useState } from 'react';
+import { type InputHTMLAttributes, useId, useState } from 'react';
 import { approvalAction } from '@/components/Approval';
 import { Button } from '@/components/Button';
+import { Check } from '@/components/Check';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
@@ -21,7 +22,7 @@ import { dateFieldNames, DateFields } from '../productions/DateFields';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
 import { pricing_fields, type PricingEdits, PricingFields } from './PricingFields';
-import { timeInputType, withTimeFields } from './timeErrors';
+import { timeInputType } from './timeErrors';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const fieldLabels = () => ({
@@ -63,7 +64,7 @@ const fieldHints = () => ({
 } as Record<string, string>);
 
 type Name = keyof ReturnType<typeof fieldLabels>;
-type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; dates?: string[] };
+type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; dates?: string[]; needsAccount?: boolean };
 
 const minute_fields = ['doorsMinutesBefore', 'durationMinutes', 'saleClosesMinutesBefore'] as const;
 
@@ -103,7 +104,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
       return show ? command<Staged>('PUT', pathOf(show), { body }) : once<Staged>(`create-${kind}`, `/api/${kind}s`, body, { organisation });
     },
   });
-  const error = useMemo(() => withTimeFields(save.error), [save.error]);
+  const { error } = save;
   const onSuccess = (saved: Staged, sent: Edits) => {
     client.setQueryData(keyOf(saved), saved);
     if (show) setEdits((now) => (now === sent ? {} : now));
@@ -143,6 +144,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
         {field('offerMinutes', { inputMode: 'numeric' })}
         {field('resaleCapPercent', { inputMode: 'numeric' })}
       </div>
+      <Check checked={edits.needsAccount ?? show?.needsAccount ?? false} onChange={({ target }) => setEdits({ ...edits, needsAccount: target.checked })}>{t`Sell only to accounts with a confirmed e-mail address`}</Check>
       <datalist id={`${id}-zones`}>
         {Intl.supportedValuesOf('timeZone').map((zone) => (
           <option key={zone} value={zone} />

@@ -1,0 +1,24 @@
+// A link to a buyer's PDF. A guest's token must go in a header, which a link cannot send.
+import { useMutation } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { guestToken } from '@/lib/guest';
+import { ErrorNotice } from './Notice';
+
+export function OwnFile({ href, name, children }: { href: string; name: string; children: ReactNode }): ReactNode {
+  const { mutate, error } = useMutation({ mutationFn: async () => (await import('@/lib/download')).saveFile(href, `${name}.pdf`, { Authorization: `Bearer ${guestToken()}` }) });
+  return (
+    <>
+      <a
+        href={href}
+        onClick={(event) => {
+          if (!guestToken()) return;
+          event.preventDefault();
+          mutate();
+        }}
+      >
+        {children}
+      </a>
+      <ErrorNotice error={error} />
+    </>
+  );
+}

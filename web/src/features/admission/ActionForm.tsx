@@ -1,0 +1,85 @@
+// The forms behind a ticket's buttons.
+import { t } from '@lingui/core/macro';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { Button, ButtonLink } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { announce } from '@/lib/announce';
+import { isRefusal, send } from '@/lib/api';
+import { money } from '@/lib/format';
+import { once } from '@/lib/intent';
+import { keys } from '@/lib/keys';
+import { tidyPrice } from '@/lib/price';
+import type { Pass } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import css from './admission.module.css';
+import { GiftForm } from './GiftForm';
+
+const actionWords = () => ({
+  resale: { submit: t`Offer for resale`, about: t`The buyer gets a new code, and yours stops working.` },
+  code: { submit: t`Issue a new code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
+  giveBack: { submit: t`Give the ticket back`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
+});
+
+const doneMessages = () => ({
+  resale: t`The ticket is offered for resale.`,
+  code: t`The ticket has a new code.`,
+  giveBack: t`The ticket was given back.`,
+});
+
+const paymentNotes = () => ({
+  payout: t`You are paid through your payout account, less the shop’s fee. The money may be held until after the show.`,
+  refund: t`The price is refunded to the card that you paid with.`,
+  giver: t`The price is refunded to the card that bought this ticket, which may not be yours.`,
+});
+
+export type Action = 'gift' | 'resale' | 'code' | 'giveBack';
+
+interface Props {
+  pass: Pass;
+  label: string;
+  close: () => void;
+}
+
+/** `all` are the tickets that could be given along with this one. */
+export function ActionForm({ action, all, ...props }: Props & { action: Action; all: Pass[] }): ReactNode {
+  return action === 'gift' ? <GiftForm pass={props.pass} all={all} /> : <ChangeForm {...props} action={action} />;
+}
+
+function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Action, 'gift'> }): ReactNode {
+  const client = useQueryClient();
+  const currency = useCurrency();
+  const [text, setText] = useState('');
+  const words = actionWords()[action];
+  const bodies = { resale: { price: tidyPrice(text, currency) }, code: {} };
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: async () => {
+      if (action === 'giveBack') await once(`give-back:${pass.orderId}:${pass.id}`, `/api/orders/${pass.orderId}/refunds`, { ticketIds: [pass.id] });
+      // Not retried: after a lost response, the reloaded ticket shows what happened.
+      else await send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] });
+    },
+    onSettled: () => void client.invalidateQueries({ queryKey: keys.orders }),
+    onSuccess: () => {
+      announce(doneMessages()[action]);
+      close();
+    },
+  });
+  const paidBy = pass.resalePaidBy === 'payout' ? 'payout' : pass.received ? 'giver' : 'refund';
+  const limit = pass.resaleLimit === undefined ? '' : t`At most ${{ price: money(pass.resaleLimit, currency) }}.`;
+  const input = { value: text, onChange: (event: { target: HTMLInputElement }) => setText(event.target.value) };
+  return (
+    <Form label={label} error={error} onSubmit={() => mutate()}>
+      <p>{words.about}</p>
+      <ErrorNotice error={error} fields={['price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
+      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}`} errors={fieldErrors(error, 'price')} {...input} />}
+      <div className={css.buttons}>
+        <Button type="submit" look="primary" busy={isPending}>
+          {words.submit}
+        </Button>
+        <Button onClick={close}>{t`Back`}</Button>
+      </div>
+    </Form>
+  );
+}

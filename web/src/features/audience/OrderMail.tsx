@@ -1,0 +1,76 @@
+// What was mailed about an order, sending its tickets again, and correcting a guest's address.
+import { t } from '@lingui/core/macro';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { AddressCorrection } from '@/components/AddressCorrection';
+import { CommandForm } from '@/components/CommandForm';
+import { Disclosure } from '@/components/Disclosure';
+import { ErrorNotice } from '@/components/Notice';
+import css from '@/components/office.module.css';
+import { send } from '@/lib/api';
+import { formatDateTime } from '@/lib/format';
+import { once } from '@/lib/intent';
+import { keys } from '@/lib/keys';
+import type { Sale, Schemas } from '@/lib/schema';
+import { useShop } from '@/lib/shop';
+
+type Mail = Schemas['Mail'];
+
+const kindNames = (): Record<string, string> => ({
+  confirmation: t`Tickets`,
+  sale: t`Sale`,
+  refund: t`Refund`,
+  show_cancelled: t`Show cancelled`,
+  show_changed: t`Show changed`,
+  seats_moved: t`Seats changed`,
+  transfer_sent: t`Gift, to the giver`,
+  transfer_received: t`Gift, to the recipient`,
+  message: t`Message`,
+});
+
+const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);
+
+interface Props {
+  sale: Sale;
+  mayAct: boolean;
+  operator?: { token: string; reason: string };
+  onNewAddress: (email: string) => void;
+}
+
+export function OrderMail({ sale, mayAct, operator, onNewAddress }: Props): ReactNode {
+  const client = useQueryClient();
+  const { sendsMail } = useShop();
+  const path = `/api/orders/${sale.orderId}`;
+  const by = operator ? { bearer: operator.token, actsFor: null } : {};
+  const { data, error } = useQuery({
+    queryKey: [...keys.order(sale.orderId), 'mail'],
+    queryFn: async () => (await send<{ mail: Mail[]; sellerEmail?: string }>('GET', `${path}/mail`, by)).data,
+    refetchInterval: ({ state }) => state.data?.mail.some(({ outcome }) => !outcome) === true && 2_000,
+    gcTime: 0,
+  });
+  async function post(what: 'mail' | 'address', email?: string): Promise<void> {
+    await once(`${what}:${sale.orderId}`, `${path}/${what}`, { email, reason: operator?.reason }, by);
+    if (email) onNewAddress(email);
+    await client.invalidateQueries({ queryKey: keys.orders });
+  }
+  const mayCorrect = operator ? sale.guest !== undefined || Boolean(sale.boxOffice) : sale.guest === true;
+  return (
+    <>
+      <ErrorNotice error={error} />
+      <ul className={css.small} aria-label={t`Mail about this order`}>
+        {data?.mail.map((mail) => (
+          <li key={mail.id}>{[t`Mail`, formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.error].filter(Boolean).join(' · ')}</li>
+        ))}
+      </ul>
+      {data?.sellerEmail && <a href={`mailto:${encodeURIComponent(data.sellerEmail).replace('%40', '@')}?subject=${sale.orderId}`}>{t`Write to the seller: ${{ email: data.sellerEmail }}`}</a>}
+      {mayAct && sendsMail && (
+        <Disclosure
+          items={[
+            sale.orderStatus === 'complete' && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={() => post('mail')} done={t`The mail is on its way.`} /> },
+            mayCorrect && { label: t`Correct the address…`, form: () => <AddressCorrection run={(email) => post('address', email)} /> },
+          ]}
+        />
+      )}
+    </>
+  );
+}

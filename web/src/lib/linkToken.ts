@@ -1,0 +1,17 @@
+// Moves the token of a private link out of the address bar, before the page reads anything with it.
+import { useEffect, useState } from 'react';
+
+export function useLinkToken(name: string, keep: (token: string) => void): void {
+  useState(() => {
+    const token = new URLSearchParams(window.location.hash.slice(1)).get(name);
+    if (!token) return;
+    keep(token);
+    window.history.replaceState(window.history.state, '', window.location.pathname);
+  });
+  // Another link to the same page changes only the fragment.
+  useEffect(() => {
+    const reload = (): unknown => window.location.hash.startsWith(`#${name}=`) && window.location.reload();
+    window.addEventListener('hashchange', reload);
+    return () => window.removeEventListener('hashchange', reload);
+  }, [name]);
+}
