@@ -76,6 +76,14 @@ class WithPayouts:
         self.assert_results(0, -100, 95, 5)
         self.assert_holder(second, self.ben)
 
+    def test_a_cancellation_refunds_both_buyers_of_a_seat_that_was_voided_and_sold_again(self):
+        [ticket] = self.book(self.ann)
+        self.seller.does("POST", f"orders/{ticket['orderId']}/void", reason="a tout")
+        self.seller.does("POST", f"orders/{ticket['orderId']}/relist")
+        self.book(self.ben)
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
+
     def test_a_used_ticket_and_a_resellers_do_not_go_back_on_sale(self):
         [used] = self.book(self.ann)
         self.seller.scan(used)

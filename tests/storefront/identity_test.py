@@ -94,6 +94,12 @@ class Languages(OfficeShop):
         newcomer.does("POST", "users/signup", email=newcomer.email, password="long enough")
         self.only_mail(newcomer, "Bestätigen Sie")
 
+    def test_times_in_the_wrong_order_name_their_field_in_any_language(self):
+        seller = self.person(self.seller.headers | {"Usher-Language": "de"})
+        for field, year in (("endsAt", 2020), ("doorsAt", 2199), ("saleOpensAt", 2199)):
+            answer = seller.call("POST", "shows", **SHOW | {field: f"{year}-01-01T10:00"})
+            self.assert_refused(answer, "invalid_show", field)
+
     def test_errors_are_translated_only_for_a_client_that_asks(self):
         def said(headers, **form):
             answer = self.person(self.seller.headers | headers).call("POST", "shows", **SHOW | form)
@@ -103,7 +109,7 @@ class Languages(OfficeShop):
         self.assertEqual(said(GERMAN, title=""), "Title is required")
         self.assertEqual(said(german, title=""), "Der Titel fehlt")
         self.assertEqual(said(german, endsAt="2020-01-01T10:00"),
-                         "Die Vorstellung muss nach ihrem Beginn enden")
+                         "Die Veranstaltung muss nach ihrem Beginn enden")
         self.assertEqual(said(german, categories=[{"name": "Price", "price": 1}] * 2),
                          "Die Kategorie „Price“ kommt zweimal vor")
         self.assertEqual(self.person(german).call("GET", "nothing").json["errors"],

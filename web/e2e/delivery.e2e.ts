@@ -4,6 +4,7 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { Caller } from './payments/shop';
 import { withNode } from './support/house';
 
 const script_bytes_max = 120_000; // gzip, of everything that a buyer's page loads, with its messages
@@ -97,8 +98,10 @@ test('a buyer’s page loads less than 120 KB of compressed script, also in Germ
     [`/shows/${show.id}`, 'Freie Platzwahl'],
     [`/orders/${order.id}`, 'Testkarte wählen'],
     [`/orders/${paid.id}`, 'Einlassnummer', 'Es gehört Ihnen', 'Testzahlung'],
+    [await paidByGuest(show.id), 'Einlassnummer', 'Ihr Link und Ihre Angaben', 'Testzahlung'],
   ];
   for (const [path, ...texts] of pages) {
+    if (path.includes('#guest=')) await ada.context.clearCookies();
     await ada.goto(path);
     for (const text of texts) await ada.page.getByText(text).first().waitFor();
     const scripts = await ada.page.evaluate(() =>
@@ -114,6 +117,17 @@ test('a buyer’s page loads less than 120 KB of compressed script, also in Germ
   const worker = readdirSync('dist/assets').find((name) => /^feedWorker-.*\.js$/.test(name));
   expect(weightOf(`dist/assets/${worker}`)).toBeLessThan(worker_bytes_max);
 });
+
+/** Returns the order's link. */
+async function paidByGuest(showId: string): Promise<string> {
+  const as = (token: string) => new Caller(house.url, { Authorization: `Bearer ${token}` });
+  const visitor = await as('').ok<{ token: string }>('POST', '/api/guests');
+  const { categories } = await as('').ok<{ categories: { name: string }[] }>('GET', `/api/shows/${showId}`);
+  const form = { showId, items: [{ category: categories[0]?.name, quantity: 1 }], name: 'A. Guest', email: 'guest@example.com' };
+  const { orderId, token } = await as(visitor.token).ok<{ orderId: string; token: string }>('POST', '/api/guests/orders', form);
+  await as(token).ok('POST', '/api/payments', { orderId, token: 'tok_visa' });
+  return `/orders/${orderId}#guest=${token}`;
+}
 
 /** The headers of an answer as they were sent: fetch would join those that came twice. */
 function rawHeaders(url: string, headers: Record<string, string> = {}): Promise<[string, string][]> {

@@ -98,7 +98,9 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
   await press(ben.page, 'Give away');
   await ben.page.getByLabel('Recipient’s e-mail').fill(ann.email);
   await inspect(ben.page, 'door-transfer');
-  await press(ben.page, 'Transfer ticket');
+  await press(ben.page, 'Create the link');
+  await ann.page.goto(await ben.page.getByLabel('Link', { exact: true }).inputValue());
+  await press(ann.page, 'Accept the gift');
   const third = await mailedCode(ann, /^You received/);
   expect(await scan(staff.page, second)).toMatch(/^Refused\s+This code is void/);
 

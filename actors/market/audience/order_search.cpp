@@ -108,6 +108,14 @@ std::string door_reference_in(std::string text, bool is_unknown) {
   return text.size() == 9 && text[4] == '-' ? text : std::string{};
 }
 
+// The end of a ticket's id, which the page shows as "No. 36A 500 005". Otherwise empty.
+std::string serial_in(std::string text) {
+  text.erase(0, text.find('.') + 1);
+  std::erase(text, ' ');
+  const bool is_hex = text.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
+  return is_hex && text.size() == 9 ? text : std::string{};
+}
+
 // As it was printed, also if the show has been cancelled since.
 std::string printed_reference(const TicketKeys::State& keys, const TicketRow& row) {
   if (!row.state.called_off) return door_reference(keys, row.id, row.state);
@@ -128,7 +136,10 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
   std::size_t examined = 0;
   const std::string wanted = folded(text);
   const TicketVisit look = [&](const TicketRow& row) {
-    if (folded(printed_reference(*keys->state, row)) == wanted) ids.insert(row.state.sale()->order);
+    const bool is_named = wanted.find('-') == std::string::npos
+                              ? row.state.sale() && row.id.hex().ends_with(wanted)
+                              : folded(printed_reference(*keys->state, row)) == wanted;
+    if (is_named) ids.insert(row.state.sale()->order);
     return ids.empty() && ++examined < reference_tickets_max;
   };
   for (const ShowId& show : *shows) {
@@ -167,6 +178,8 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
     co_return ids;
   }
   if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
+  const std::string serial = serial_in(text);
+  if (!serial.empty()) co_return co_await by_door_reference(call, seller, serial, show);
   const std::string reference = door_reference_in(text, is_unknown);
   if (show && is_unknown && text.find(' ') != std::string::npos &&
       text.find_first_of("0123456789") != std::string::npos)

@@ -233,7 +233,8 @@ enum class View : std::uint8_t {
   // These two have the seller, a time, the order's id and an index: see seller_rows.hpp.
   documents = 57,
   counter_movements = 58,
-  positions = 0xf0,  // service, name; kept by a rebuild, because no record gives it again
+  orders_by_network = 59,  // OnlineGuest::network, placed_at, order id; unless they are paid
+  positions = 0xf0,        // service, name; kept by a rebuild, because no record gives it again
 };
 
 // The ids of remote queries, which are part of the peer protocol.

@@ -81,14 +81,15 @@ std::vector<std::string> references_of(const Order::Payment& payment) {
 
 std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
   std::vector<ViewRow> rows;
-  const auto add_buyer = [&](const UserId& buyer) {
+  const auto add_buyer = [&](View view, const UserId& buyer) {
     ByteWriter by_buyer;
     by_buyer.text(buyer.text);
     write_creation(by_buyer, state.placed_at, id);
-    rows.push_back({View::orders_by_buyer, by_buyer.take()});
+    rows.push_back({view, by_buyer.take()});
   };
-  add_buyer(state.buyer);
-  if (state.guest && state.status != Order::Status::complete) add_buyer(state.guest->network);
+  add_buyer(View::orders_by_buyer, state.buyer);
+  if (state.guest && state.status != Order::Status::complete)
+    add_buyer(View::orders_by_network, state.guest->network);
   for (const auto& payment : state.payments)
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});

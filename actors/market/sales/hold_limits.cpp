@@ -44,13 +44,15 @@ struct RecentHolds {
   using Item = UnpaidOrder;
   UserId buyer;
   TimeMs since = 0;
+  bool is_network = false;  // of guests
 
   [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return plan_for(runtime, buyer); }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    const RowQuery query{static_cast<std::uint8_t>(View::orders_by_buyer),
-                         owner_prefix(buyer),
-                         {},
-                         Direction::descending};
+    const RowQuery query{
+        static_cast<std::uint8_t>(is_network ? View::orders_by_network : View::orders_by_buyer),
+        owner_prefix(buyer),
+        {},
+        Direction::descending};
     Page<Item> page;
     bool is_past = false;
     const auto take = [&](const Row& row, const RowState<Order>& found) {
@@ -170,7 +172,8 @@ Task<std::monostate> HoldLimits::require_room_for_guests(Invocation call, UserId
   rules.unpaid_places_max = rules.guest_places_max;
   rules.repeated_holds_max *= buyers_per_network;
   const TimeMs now = call.market.now();
-  const hold_query::RecentHolds query{network, now - std::max(rules.repeat_window_ms, hold_ms)};
+  const hold_query::RecentHolds query{network, now - std::max(rules.repeat_window_ms, hold_ms),
+                                      true};
   const auto orders = co_await hold_query::listed(queries_, query);
   if (!orders) co_return tl::unexpected{orders.error()};
   auto room = hold_query::judge(rules, orders->rows, places, now);

@@ -91,6 +91,7 @@ struct Sale {
   UserId reseller = {};
   std::string code = {};
   bool is_at_counter = false;
+  bool was_guests = false;  // until it joined the account of `buyer`
 
   bool is_paid = false;
   TimeMs paid_at = 0;                     // when the buyer was told

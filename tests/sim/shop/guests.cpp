@@ -38,6 +38,7 @@ Story add_to_account(Shop& shop, Sale& sale) {
   for (Line& line : sale.lines)
     if (line.seat->holder == sale.buyer) line.seat->holder = person.id;
   sale.buyer = person.id;
+  sale.was_guests = true;
   shop.note(sale, "added to an account");
   shop.count("order claimed");
   co_return Done{};

@@ -105,8 +105,9 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
   for (auto& [id, sale] : shop.books.sales) {
     if (sale.is_paid || !sale.payment) continue;
     const std::string story = " of the lost order " + id.hex() + shop.notes[sale.first().id];
-    const auto losses = count(MailKind::payment_returned, sale.buyer, id.hex());
-    const bool is_told = losses == 1 || count(MailKind::refund, sale.buyer, id.hex()) > 0;
+    const UserId payer = sale.was_guests ? guest_of(id) : sale.buyer;
+    const auto losses = count(MailKind::payment_returned, payer, id.hex());
+    const bool is_told = losses == 1 || count(MailKind::refund, payer, id.hex()) > 0;
     shop.expect(losses <= 1 && (is_told || !unreturned.contains(*sale.payment)), "mail",
                 "there is not one mail to the buyer" + story);
     if (sale.earlier && shop.books.mode != PayoutMode::off)

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { card_numbers, interceptStripe, through_bank } from '../stripe/inBrowser';
 import { openBrowser, Visitor } from '../support/browser';
-import { newEmail } from '../support/client';
+import { newEmail, password } from '../support/client';
 import { inspect } from '../support/inspect';
 import { codesIn, Inbox } from '../support/mail';
 import { operator_token } from '../support/node';
@@ -41,6 +41,7 @@ async function arrive(): Promise<Visitor> {
 async function buyTwo(guest: Visitor, card: string): Promise<void> {
   const { page } = guest;
   await guest.goto(`/shows/${show}`);
+  await page.getByRole('button', { name: 'Join as a guest' }).click();
   await page.getByText('It is your turn').waitFor();
   for (let i = 0; i < 2; ++i) await page.getByRole('button', { name: /more/i }).click();
   await page.getByRole('button', { name: 'Continue as a guest' }).click();
@@ -107,7 +108,6 @@ test('support corrects the address, the order joins an account, and both tickets
   await guest.page.reload();
   await guest.page.getByText('This link no longer works').waitFor();
 
-  await owner.goto('/auth/signup');
   await owner.signUpByForm();
   await owner.goto(link);
   await owner.page.getByRole('button', { name: 'Resell' }).first().waitFor();
@@ -120,7 +120,9 @@ test('support corrects the address, the order joins an account, and both tickets
 
   await friend.goto(linkIn(await inbox.take(friend.email, /^A gift/)));
   await friend.page.getByRole('link', { name: 'Create an account to accept it' }).click();
-  await friend.signUpByForm();
+  await friend.page.getByLabel('E-mail').fill(friend.email);
+  await friend.page.getByLabel('Password', { exact: true }).fill(password);
+  await friend.page.keyboard.press('Enter');
   await friend.page.getByRole('button', { name: 'Accept the gift' }).waitFor();
   await inspect(friend.page, 'gift');
   await friend.page.getByRole('button', { name: 'Accept the gift' }).click();
@@ -135,7 +137,7 @@ test('a link survives a restore, and the guest of a lost order is refunded and t
   await buyTwo(lost, card_numbers.visa);
   await inbox.take(lost.email, /^Your tickets/);
   await restore();
-  await shop.reconcile('--repair');
+  await shop.reconcile('--original-stopped');
   expect(await new Caller(shop.node().url, { Authorization: `Bearer ${token}` }).ok('GET', `/api${path}/tickets`)).toHaveLength(2);
   expect((await inbox.take(lost.email, /^Payment returned/)).text).toContain('25.00');
 });

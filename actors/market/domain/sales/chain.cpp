@@ -113,6 +113,7 @@ bool is_relistable(const OrderId& id, const Order::State& order, const TicketId&
   const Ticket::Hold* sale = ticket.sale();
   if (!returned || !sale || sale->order != id || (returned->relisted && !sale->voided))
     return false;
+  if (ticket.void_sales && ticket.void_sales->size() >= Ticket::void_sales_max) return false;
   return !(order.resale && order.resale->by_payout) && !order.is_called_off && !ticket.withdrawn &&
          !ticket.admission && !ticket.is_being_resold() && !is_paid_again(order, ticket_id);
 }

@@ -96,6 +96,10 @@ void apply(Ticket::State& ticket, const Ticket::Reserved& e) {
 }
 
 void apply(Ticket::State& ticket, const Ticket::Released& e) {
+  if (e.was_void) {
+    if (!ticket.void_sales) ticket.void_sales.emplace();
+    ticket.void_sales->push_back(e.order);
+  }
   ticket.hold.reset();
   ticket.listing.price = e.listing.price;
   if (ticket.resale) return;

@@ -40,6 +40,7 @@ struct Ticket {
 
   static constexpr std::uint64_t reissues_max = 20;  // transfers and replacements, per sale
   static constexpr std::size_t resales_max = 20;
+  static constexpr std::size_t void_sales_max = 20;
   static constexpr std::string_view removed_title = "Removed by the operator";
 
   // What everybody may see of a ticket. Every event carries the listing after it, so that the
@@ -115,7 +116,8 @@ struct Ticket {
   struct Relist {  // its order was refunded; recorded as Released
     OrderId order;
     TimeMs returned_at;
-    AddedField<bool, 13> is_move = {};  // true or empty: the order has another seat instead
+    AddedField<bool, 13> is_move = {};   // true or empty: the order has another seat instead
+    AddedField<bool, 13> was_void = {};  // true or empty: see State::void_sales
     bool operator==(const Relist&) const = default;
   };
   struct Void {  // its order was refunded, and it does not go back on sale
@@ -281,6 +283,7 @@ struct Ticket {
     OrderId order;
     TimeMs at;  // when the order ended
     AddedField<bool, 13> is_move = {};
+    AddedField<bool, 13> was_void = {};
     bool operator==(const Released&) const = default;
   };
   struct Sold {
@@ -475,6 +478,9 @@ struct Ticket {
     AddedField<Restriction, 13> restriction = {};  // of the present sale
     AddedField<TimeMs, 13> undone_return_at = {};  // a late Void for that return is ignored
     AddedField<GiftId, 13> gift = {};  // ends with the code, and with an offer for resale
+    // Orders whose void ticket the seller put back on sale. They may still be paid, so a cancelled
+    // show has to find them. Never an empty list.
+    AddedField<std::vector<OrderId>, 13> void_sales = {};
     bool operator==(const State&) const = default;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {

@@ -33,15 +33,14 @@ std::optional<Rejection> why_not_passed_on(const Ticket::State& ticket,
 
 // A return may overtake its order's Sell. The return of an earlier holder changes nothing.
 Ticket::Decision take_back(const Ticket::State& ticket, const OrderId& order, TimeMs at,
-                           bool relists) {
+                           bool relists, bool may_be_void = false) {
   Steps steps{ticket};
   if (ticket.hold && ticket.hold->order == order && !ticket.hold->sold) {
     if (relists && !ticket.resale) return steps.relist(order, at).finish();
     steps.sell(order, at);
   }
   const Ticket::Hold* sale = steps.ticket().sale();
-  if (!sale || sale->order != order) return unchanged();
-  if (sale->voided && (!relists || ticket.admission || ticket.resale)) return unchanged();
+  if (!sale || sale->order != order || (sale->voided && !may_be_void)) return unchanged();
   // The next buyer may have been charged already, so that purchase goes on.
   if (steps.ticket().is_being_resold())
     return steps.amend(Ticket::Voided{order, at, relists}).finish();
@@ -196,9 +195,13 @@ Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Relea
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Relist& relist, TimeMs) {
-  auto decided = take_back(ticket, relist.order, relist.returned_at, /*relists=*/true);
+  auto decided = take_back(ticket, relist.order, relist.returned_at, /*relists=*/true,
+                           relist.was_void.has_value());
   for (Ticket::Event& event : decided->events)
-    if (auto* released = std::get_if<Ticket::Released>(&event)) released->is_move = relist.is_move;
+    if (auto* released = std::get_if<Ticket::Released>(&event)) {
+      released->is_move = relist.is_move;
+      released->was_void = relist.was_void;
+    }
   return decided;
 }
 

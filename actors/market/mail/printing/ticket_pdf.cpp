@@ -11,7 +11,7 @@ namespace usher {
 namespace pdf {
 namespace {
 
-constexpr double code_size = 230, label_width = 90, logo_size = 96, band_height = 14;
+constexpr double code_size = 230, label_width = 100, logo_size = 96, band_height = 14;
 constexpr double title_height_max = 100, fact_height_max = 40;
 
 bool draw_code(cairo_t* page, const std::string& code) {

@@ -151,6 +151,7 @@ void AllocationBatch::call_off_tickets() {
     if (ticket->hold) call_off(ticket->hold->order);
     if (ticket->resale) call_off(ticket->resale->sale.order);
     for (const Ticket::Resold& resold : ticket->resales) call_off(resold.from);
+    if (ticket->void_sales) std::ranges::for_each(*ticket->void_sales, call_off);
     stage_ticket(id, Ticket::CallOff{});
   }
 }

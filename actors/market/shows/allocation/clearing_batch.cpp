@@ -176,12 +176,15 @@ Answered<void> ClearingBatch::relist(const OrderId& id, Order::RequestRefund req
     const bool is_used = now->admission && now->sale()->order == id;
     if (is_relistable(id, *sale, line.ticket, *now))
       request.tickets.push_back(line.ticket);
-    else if (returned && returned->relisted && !is_used)
+    else if (returned && returned->relisted && !is_used && !sale->find_resale(line.ticket))
       ++on_sale;
   }
   if (request.tickets.size() + on_sale < std::max<std::size_t>(named.size(), 1))
     return refused_for(Rejection::not_relistable);
+  // In this order, because the first sets the reminders that the tickets' events clear.
   stage(id, request);
+  for (const TicketId& each : request.tickets)
+    stage(each, Ticket::Relist{id, order(id)->find_return(each)->at, {}, /*was_void=*/true});
   return {};
 }
 

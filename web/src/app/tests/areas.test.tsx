@@ -15,7 +15,7 @@ test('each area has its own navigation, with one way in and one way back', async
   expect(places()).toEqual(['My shows', 'Listings', 'Sales', 'Box office', 'Check-in', 'Audience', 'Codes', 'Invoices', 'Organisation']);
   expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('My shows');
   await follow('Control room');
-  expect(places()).toEqual(['Support', 'Money', 'Mail', 'Events', 'Engine']);
+  expect(places()).toEqual(['Support', 'Money', 'Mail', 'Identity', 'Events', 'Engine']);
   await follow('Money');
   expect([window.location.search, screen.getByRole('link', { current: 'page' }).textContent]).toEqual(['?tab=money', 'Money']);
   await follow('Back to the shop');

@@ -23,7 +23,7 @@ async function openOrder(role: Role, over: Partial<Sale> = {}, tickets?: Order['
 test('the box office refunds its own sale at the counter, and corrects its contact', async () => {
   const { server, user, path } = await openOrder('box_office', { taxRate: 7, tax: 1.44 });
   await button('Move to other seats…');
-  expect(actions()).toEqual(['Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Move to other seats…']);
+  expect(actions()).toEqual(['Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Send the tickets again…', 'Move to other seats…']);
   expect(screen.getByRole('article')).toHaveTextContent('Box officeCashIncluded tax (7%)$1.44Name<b>Kim</b>');
   await user.click(await button('Refund…'));
   await screen.findByText(/^Pay the money back at the counter/);
@@ -42,7 +42,7 @@ test('the box office refunds its own sale at the counter, and corrects its conta
 test('the box office can move an online buyer, but cannot refund or print the order', async () => {
   const { server, user, path } = await openOrder('box_office', { boxOffice: undefined });
   await user.click(await button('Move to other seats…'));
-  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Move to other seats…'], null]);
+  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Send the tickets again…', 'Move to other seats…'], null]);
   expect(await button('Move the buyer')).toBeDisabled();
   await user.click(screen.getByText('Choose from a list of seats'));
   await user.click(await screen.findByRole('checkbox', { name: /seat 4: Stalls/ }));

@@ -1,7 +1,7 @@
 // The page in the reader's language.
 import { screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ApiError, errorEntries } from '@/lib/api';
+import { send } from '@/lib/api';
 import { money } from '@/lib/format';
 import { startLanguage } from '@/lib/language';
 import { readPrice } from '@/lib/price';
@@ -59,10 +59,9 @@ test('a German price has a comma, and three digits after one are never read as t
   await screen.findByText('Eingestellt für 12,50 €');
 });
 
-test('an error is translated by its code, and the server’s text stays where nothing else says what is wrong', async () => {
-  const error = new ApiError(400, [{ code: 'sold_out', message: 'Stalls has only 2 left' }, { code: 'invalid_seats', message: 'Line 3: no row' }, { message: 'No code' }], 0);
-  const shown = () => errorEntries(error).map(({ message }) => message);
-  expect(shown()).toEqual(['Stalls has only 2 left', 'Line 3: no row', 'No code']);
-  await browserPrefers('de');
-  expect(shown()).toEqual(['Es sind nicht genug Tickets übrig.', 'Die Plätze lassen sich nicht importieren. (Line 3: no row)', 'No code']);
+test('every request asks for errors in the reader’s language', async () => {
+  await browserPrefers('de-CH');
+  const fetched = vi.spyOn(globalThis, 'fetch').mockResolvedValueOnce(new Response('{}'));
+  await send('GET', '/api/config');
+  expect(new Headers(fetched.mock.lastCall?.[1]?.headers).get('Usher-Language')).toBe('de-CH');
 });

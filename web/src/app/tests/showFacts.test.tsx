@@ -87,12 +87,12 @@ test('the order history names a change of the show and of the deadline', async (
 });
 
 test.each([
-  ['End', 'The show must end after it starts'],
-  ['Doors open', 'The doors must not open after the show starts'],
-  ['Sale opens', 'The sale must open before it closes'],
-])('the form marks a wrong time at the field “%s”', async (label, message) => {
+  ['End', 'endsAt', 'The show must end after it starts'],
+  ['Doors open', 'doorsAt', 'The doors must not open after the show starts'],
+  ['Sale opens', 'saleOpensAt', 'The sale must open before it closes'],
+])('the form marks a wrong time at the field “%s”', async (label, field, message) => {
   const show = addShow(server, { status: 'draft' });
-  answer(server, `PUT /api/shows/${show.id}`, { errors: [{ message }] }, 400);
+  answer(server, `PUT /api/shows/${show.id}`, { errors: [{ message, field }] }, 400);
   const { user } = openPage(`/shows/${show.id}/manage`, server);
   await user.click(await button('Save changes'));
   await screen.findByText(message);

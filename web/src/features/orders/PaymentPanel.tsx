@@ -133,17 +133,18 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
             <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} total={totalOf(order)} onReady={setCardForm} />
           </Suspense>
         )}
-        <TermsNote />
-        <Button
-          look="primary"
-          wide
-          className={css.payNow}
-          disabled={config.gateway !== 'sandbox' && cardForm === null}
-          busy={saveAddress.isPending || readCard.isPending}
-          onClick={() => (billing.current ? saveAddress.mutate(billing.current, { onSuccess: charge }) : charge())}
-        >
-          {t`Pay ${{ price: amount }}`}
-        </Button>
+        <div className={css.payNow}>
+          <TermsNote />
+          <Button
+            look="primary"
+            wide
+            disabled={config.gateway !== 'sandbox' && cardForm === null}
+            busy={saveAddress.isPending || readCard.isPending}
+            onClick={() => (billing.current ? saveAddress.mutate(billing.current, { onSuccess: charge }) : charge())}
+          >
+            {t`Pay ${{ price: amount }}`}
+          </Button>
+        </div>
       </div>
       {letGo}
     </div>

@@ -1,7 +1,7 @@
 // Shows its children once the show's waiting room has admitted the user, and `meanwhile` until then. A cookie carries the place.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { send } from '@/lib/api';
@@ -10,10 +10,12 @@ import { durationText, formatCount, formatSoon } from '@/lib/format';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
+import { readStored, writeStored } from '@/lib/storage';
 import { asVisitor } from '@/lib/visitor';
 
 type Place = components['schemas']['QueuePlace'];
 
+const joined_name = 'usher:queued';
 const retry_ms = 2_000;
 const minute_ms = 60_000;
 
@@ -28,7 +30,14 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
   const user = useCurrentUser();
   const client = useQueryClient();
   const queryKey = ['queue', showId, user?.id];
-  const isVisitor = useShop().guestCheckout && user === null && !needsAccount;
+  const takesGuests = useShop().guestCheckout && !needsAccount;
+  // A guest joins by choice, because signing in later would cost the place.
+  const [hasJoined, setJoined] = useState(() => readStored<string>('local', joined_name) === showId);
+  const isVisitor = takesGuests && user === null && hasJoined;
+  const join = (): void => {
+    writeStored('local', joined_name, showId);
+    setJoined(true);
+  };
   const visit = (method: 'POST' | 'GET' | 'DELETE'): Promise<Place> => {
     const request = async (bearer?: string): Promise<Place> => (await send<Place>(method, `/api/shows/${showId}/queue`, { own: true, fresh: true, bearer })).data;
     return isVisitor ? asVisitor(request) : request();
@@ -53,9 +62,15 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     </>
   );
   if (user === null && !isVisitor) {
+    const ways = (
+      <>
+        {takesGuests && <Button look="primary" onClick={join}>{t`Join as a guest`}</Button>}
+        <ButtonLink look={takesGuests ? 'plain' : 'primary'} to={wayIn()}>{t`Sign in to join`}</ButtonLink>
+      </>
+    );
     return waiting(
-      <Notice title={t`This show has a waiting room`} actions={<ButtonLink look="primary" to={wayIn()}>{t`Sign in to join`}</ButtonLink>}>
-        {t`Sign in to take a place. Everyone who joins before the sale opens has the same chance.`}
+      <Notice title={t`This show has a waiting room`} actions={ways}>
+        {t`Everyone who joins before the sale opens has the same chance.`}
       </Notice>
     );
   }

@@ -49,7 +49,7 @@ test('the columns of a refused file can be mapped, and the import uses the mappi
 
 test('aisles are added singly or all at once, and can be removed', async () => {
   await choose((query) => {
-    const warnings = [3, 6].filter((id) => !['all', `${id}`].includes(query.get('aisles') ?? '')).map((id) => ({ id, message: `Gap ${id}` }));
+    const warnings = [3, 6].filter((id) => !['all', `${id}`].includes(query.get('aisles') ?? '')).map((id) => ({ id, section: '', row: 'A', seats: [`${id}`, `${id + 2}`] }));
     return query.has('preview') ? { ...preview, warnings, warningCount: warnings.length } : show;
   });
   await press('Add an aisle');
@@ -57,7 +57,7 @@ test('aisles are added singly or all at once, and can be removed', async () => {
   expect(lastPath()).toBe('/api/shows/s/seats?preview=true&aisles=3');
   await press('Remove the added aisles');
   await press('Add all 2 aisles');
-  await vi.waitFor(() => expect(screen.queryByText('Gap 6')).toBeNull());
+  await vi.waitFor(() => expect(screen.queryByText('Row A: seats 6 and 8 will be sold as neighbours')).toBeNull());
   await press('Import 9 seats');
   expect(lastPath()).toBe('/api/shows/s/seats?aisles=all');
 });
