@@ -10,7 +10,8 @@ Story message_holders(Shop& shop) {
   const ShowFacts& show = any_show(shop);
   Announcement sent{&show, 0, {}};
   for (const Seat& seat : shop.books.seats)
-    if (seat.chain.front()->show == &show) sent.seats.emplace_back(&seat, seat.codes.size());
+    if (seat.chain.front()->show == &show)
+      sent.seats.emplace_back(&seat, seat.codes.size(), seat.holder);
   const ShowMessage message{shop.new_id<MessageId>(), "Parking", "The car park is closed."};
   const Show::Command announce = Show::Announce{show.seller, message};
   const auto answer =
@@ -23,7 +24,8 @@ Story message_holders(Shop& shop) {
   co_return Done{};
 }
 
-// Whoever has held a valid ticket all along has the message.
+// Whoever has held a valid ticket all along has the message. With the same code, the holder differs
+// only if a guest has added the order to an account.
 void compare_messages(Shop& shop) {
   for (const Announcement& sent : shop.announcements) {
     std::set<std::pair<UserId, std::string>> mails;
@@ -35,10 +37,10 @@ void compare_messages(Shop& shop) {
       shop.expect(mails.emplace(mail.to, mail.about).second, "mail", "a message was sent twice");
       told.insert(mail.to);
     }
-    for (const auto& [seat, codes] : sent.seats) {
+    for (const auto& [seat, codes, holder] : sent.seats) {
       Sale& last = *seat->chain.back();
       if (seat->codes.size() == codes && JudgesBooks::admits(*seat) && !latest_dispute(shop, last))
-        shop.expect(told.contains(seat->holder), "mail",
+        shop.expect(told.contains(holder) || told.contains(seat->holder), "mail",
                     "a holder has missed a message" + shop.notes[last.first().id]);
     }
   }

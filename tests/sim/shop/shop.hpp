@@ -50,11 +50,11 @@ struct Team {
   bool is_busy = false;
 };
 
-// With the seats that were sold when it was sent, and the number of codes that each had had.
+// With the seats that were sold when it was sent, each with its number of codes and its holder.
 struct Announcement {
   const ShowFacts* show = nullptr;
   std::uint64_t number = 0;
-  std::vector<std::pair<const Seat*, std::size_t>> seats;
+  std::vector<std::tuple<const Seat*, std::size_t, UserId>> seats;
 };
 
 // The members are destroyed from the last to the first, and a node that stops still answers.
