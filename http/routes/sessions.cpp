@@ -6,6 +6,7 @@
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/bearer.hpp"
@@ -54,9 +55,10 @@ bool bears(const Request& request, TokenKind kind) {
 
 asio::awaitable<tl::expected<Session, Response>> guest_session(Context& context,
                                                                const Request& request) {
-  const auto link =
-      read_signed_id(context.options.auth.key, TokenKind::guest, bearer_token(request).value());
-  if (!link) co_return tl::unexpected{not_authorized()};
+  auto checking =
+      result_of(read_guest_token(context.call_by({}), std::string{bearer_token(request).value()}));
+  const auto link = co_await std::move(checking);
+  if (!link) co_return tl::unexpected{problem(link.error())};
   auto reading = result_of(context.market.orders, &OrderService::get, link->id, context.deadline());
   const auto order = co_await std::move(reading);
   if (!order) co_return tl::unexpected{problem(order.error())};

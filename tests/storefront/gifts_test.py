@@ -37,6 +37,7 @@ class Gifts(SharedShop):
     def test_the_gift_of_a_guest_whose_details_are_erased_is_mailed(self):
         guest = Guest(self.node)
         tickets = guest.book(self.show)
+        self.only_mail(guest, "Your ticket")
         guest.does("DELETE", f"{guest.order}/contact")
         self.give(guest, tickets, email=self.ben.email)
         self.assertIn("Somebody wants", self.only_mail(self.ben, "A gift").text)

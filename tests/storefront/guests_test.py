@@ -1,11 +1,12 @@
 """Buying without an account, and what support can do for such a buyer."""
 import unittest
+from unittest import mock
 
 from guest import Guest, link_in
 from mail_server import codes_in
 from office_shop import OfficeShop
 from person import places
-from program import eventually
+from program import SECRETS, eventually
 
 
 class GuestShop(OfficeShop):
@@ -32,6 +33,13 @@ class Guests(GuestShop):
         self.guest.use(link_in(mail))
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
         self.assertEqual(self.seller.scan(tickets[0]), "201")
+
+    def test_a_link_outlasts_a_new_session_key(self):
+        tickets = self.guest.book(self.show)
+        with mock.patch.dict(SECRETS, JWT_KEY="another-key-that-ends-all-the-sessions"):
+            self.restart()
+        self.assertEqual(self.ann.tries("GET", "orders"), "401 not_authorized")
+        self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
 
     def test_a_token_opens_only_its_order(self):
         other = self.new_guest()
@@ -61,6 +69,12 @@ class Guests(GuestShop):
                          "400 buyer_limit")
         self.assertEqual(again.tries_to_hold(show, 2), "201")
 
+    def test_the_door_finds_a_guest_by_the_whole_address(self):
+        [ticket] = self.guest.book(self.show)
+        for email, wanted in ((self.guest.email, [ticket["id"]]), (self.guest.email[:-1], [])):
+            found = self.seller.does("POST", "door/look-up", email=email)
+            self.assertEqual([each["id"] for each in found], wanted)
+
     def test_a_guest_queues_like_anybody(self):
         show = self.seller.publish(waitingRoom=1)
         self.assertEqual(self.guest.tries_to_hold(show), "403 waiting_room")
@@ -88,6 +102,7 @@ class Guests(GuestShop):
                          ["200", "200", "400 invalid_link"])
         self.assertEqual(self.ann.does("GET", "wallet/bought"), [ticket])
         self.assertEqual(self.guest.tries("GET", self.guest.order), "401 order_has_account")
+        self.assertIn(self.ann.email, self.only_mail(self.guest, "Your order was added").text)
         self.ann.resell(ticket)
         self.ben.buy(ticket["id"])
         eventually("the reseller's money", lambda: self.ann.refunded(ticket) == 10)
@@ -107,8 +122,13 @@ class Guests(GuestShop):
         self.only_mail(self.guest, "Your ticket")
         self.assertIn("Gast AG", self.printed(self.documents(order["id"], 1)[0], self.guest))
 
-    def test_erasure_keeps_the_tickets_and_the_link(self):
+    def test_erasure_waits_for_the_mail_and_keeps_the_tickets_and_the_link(self):
+        self.mails(self.ann, "")
+        self.mail_server.refusals.append("451 Try again")
         tickets = self.guest.book(self.show)
+        eventually("the erasure",
+                   lambda: self.guest.tries("DELETE", f"{self.guest.order}/contact") == "200")
+        self.assertEqual(len(self.received(self.guest, "Your ticket")), 1)
         self.assertNotIn("contact", self.guest.does("DELETE", f"{self.guest.order}/contact"))
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
         self.assertEqual(self.seller.does("POST", "seller/orders/search", text="Käthe"), [])

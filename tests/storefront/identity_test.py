@@ -6,6 +6,7 @@ from mail_server import codes_in, text_in
 from office_shop import OfficeShop
 from person import SHOW, places
 from png import png
+from team import Team
 
 GERMAN = {"Accept-Language": "fr, de-DE;q=0.9, en;q=0.8"}
 
@@ -82,6 +83,11 @@ class Languages(OfficeShop):
         self.seller.refund(ticket)
         self.assertIn("1.234,50\u00a0€", self.only_mail(self.ann, "Erstattung").text)
 
+    def test_an_invitation_is_in_the_language_of_the_owner(self):
+        self.seller.does("PUT", "users/language", language="de")
+        Team(self, self.seller).invite(self.ann.email, "door")
+        self.assertIn("„Town Theatre“", self.only_mail(self.ann, "Einladung").text)
+
     def test_a_guest_and_a_new_account_get_the_language_of_their_browser(self):
         guest = Guest(self.node, GERMAN)
         show = self.seller.publish(startsAt="2037-03-04T19:30", timeZone="Europe/Berlin", taxRate=7)
@@ -112,6 +118,8 @@ class Languages(OfficeShop):
                          "Die Veranstaltung muss nach ihrem Beginn enden")
         self.assertEqual(said(german, categories=[{"name": "Price", "price": 1}] * 2),
                          "Die Kategorie „Price“ kommt zweimal vor")
+        self.assertEqual(said(german, categories=[{"name": "", "price": 1}]),
+                         "Der Name der Kategorie 1 fehlt")
         self.assertEqual(self.person(german).call("GET", "nothing").json["errors"],
                          [{"message": "Das gibt es nicht.", "code": "not_found"}])
 

@@ -67,6 +67,15 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
   const bool is_online_guest = order.guest && order_of_guest(order.buyer);
   if (is_online_guest && contact == Contact{} && !order.has_ended())
     co_return rejected_as(Rejection::contact_not_changeable, "Pay or cancel the order first");
+  if (is_online_guest && contact == Contact{} && !call.caller.is_operator) {
+    const auto waits =
+        co_await task_of(call.market.outbox, &MailOutbox::has_tickets_for, order.buyer);
+    if (!waits) co_return tl::unexpected{waits.error()};
+    if (*waits)
+      co_return rejected_as(
+          Rejection::contact_not_changeable,
+          "Your tickets are still being mailed. Try again when they have arrived");
+  }
   if (order.guest && contact != Contact{}) contact.email = order.contact.value_or(Contact{}).email;
   co_return co_await contacts::store(call, id, order, std::move(contact));
 }

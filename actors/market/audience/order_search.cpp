@@ -104,6 +104,7 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
 // Such as "K7Q2-M9XD", or empty. Many names have this form too, at least without the dash, so that
 // is added only if the text has found nothing else.
 std::string door_reference_in(std::string text, bool is_unknown) {
+  if (is_unknown && text.size() == 9 && text[4] == ' ') text[4] = '-';
   if (is_unknown && text.size() == 8) text.insert(4, 1, '-');
   return text.size() == 9 && text[4] == '-' ? text : std::string{};
 }
@@ -182,8 +183,10 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   if (!serial.empty()) co_return co_await by_door_reference(call, seller, serial, show);
   const std::string reference = door_reference_in(text, is_unknown);
   if (show && is_unknown && text.find(' ') != std::string::npos &&
-      text.find_first_of("0123456789") != std::string::npos)
-    co_return co_await by_seat(call, *show, text);
+      text.find_first_of("0123456789") != std::string::npos) {
+    auto seated = co_await by_seat(call, *show, text);
+    if (!seated || !seated->empty()) co_return seated;
+  }
   if (!reference.empty()) co_return co_await by_door_reference(call, seller, reference, show);
   co_return Ids{};
 }
@@ -212,6 +215,20 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
   std::ranges::sort(rows, std::greater{}, [](const OrderRow& row) { return row.state.placed_at; });
   if (rows.size() > AudienceService::found_max) rows.resize(AudienceService::found_max);
   co_return rows;
+}
+
+Task<std::vector<UserId>> guests_with(Invocation call, UserId seller, std::string email,
+                                      std::optional<ShowId> show) {
+  constexpr std::size_t address_bytes_max = 1'024;
+  std::vector<UserId> guests;
+  if (email.size() > address_bytes_max || email.find('@') == std::string::npos) co_return guests;
+  const auto found =
+      co_await task_of(call.market.audience, &AudienceService::find, seller, email, show);
+  if (!found) co_return tl::unexpected{found.error()};
+  for (const OrderRow& row : found->rows)
+    if (row.state.contact && mailbox_name(row.state.contact->email) == mailbox_name(trimmed(email)))
+      guests.push_back(row.state.buyer);
+  co_return guests;
 }
 
 Task<Addresses> addresses_of(Invocation call, std::set<UserId> users) {

@@ -24,6 +24,10 @@ inline constexpr std::size_t reference_tickets_max = 250'000;
 Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
                                           std::optional<ShowId> show);
 
+// The seller's guests with exactly this address.
+Task<std::vector<UserId>> guests_with(Invocation call, UserId seller, std::string email,
+                                      std::optional<ShowId> show);
+
 using Addresses = std::map<UserId, std::string>;
 Task<Addresses> addresses_of(Invocation call, std::set<UserId> users);
 

@@ -28,6 +28,8 @@ std::optional<Parts> matched(std::string_view pattern, std::string_view text) {
     const auto end = pattern.empty() ? text.rfind(literal) : text.find(literal);
     if (end == std::string_view::npos) return std::nullopt;
     parts[name] = text.substr(0, end);
+    if (name == 'n' && parts[name].find_first_not_of("0123456789") != std::string::npos)
+      return std::nullopt;
     text.remove_prefix(end + literal.size());
   }
   return text.empty() ? std::optional{parts} : std::nullopt;

@@ -16,7 +16,7 @@ struct Catalogue {
   std::map<std::string, std::string, std::less<>> messages;
   std::map<std::string, std::string, std::less<>> codes;  // for errors that no pattern fits
   // English and translation, the longest first. "{a}" stands for any text, which is copied, and
-  // "{A}" for text that another pattern must translate.
+  // "{A}" for text that another pattern must translate. "{n}" takes only digits.
   std::vector<std::pair<std::string, std::string>> patterns;
 
   [[nodiscard]] std::optional<std::string> translated(std::string_view english,

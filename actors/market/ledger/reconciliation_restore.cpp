@@ -5,6 +5,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
@@ -56,7 +57,12 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
     options.if_version = order->version;
   }
   const Order::Command command = adoption_of(lost, mode);
-  co_return co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
+  auto adopted = co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
+  // Clearing tells held money when its show ends. Without this, it is told before the release.
+  if (adopted && adopted->state->show && adopted->state->release_at())
+    static_cast<void>(
+        co_await clear_order(call.market, adopted->state->clearer(), id, call.deadline()));
+  co_return adopted;
 }
 
 std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& order) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/gifts.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -22,14 +23,16 @@ bool names_a_show(MailKind kind) {
   return kind == MailKind::show_cancelled || kind == MailKind::resale_cancelled;
 }
 
-bool carries_tickets(MailKind kind) {
-  return delivers_tickets(kind) || kind == MailKind::show_changed;
-}
-
 std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {
   if (names_a_ticket(kind)) return show_of(TicketId{about.bytes()});
   if (names_a_show(kind)) return ShowId{about.bytes()};
   return order ? order->show_id() : std::nullopt;
+}
+
+std::optional<ShowId> only_show_of(const std::vector<TicketRow>& tickets) {
+  const auto show = tickets.front().state.listing.show;
+  const auto is_for_it = [&](const TicketRow& row) { return row.state.listing.show == show; };
+  return std::ranges::all_of(tickets, is_for_it) ? show : std::nullopt;
 }
 
 // Whether the order has lost all that a confirmation or an offer announces.
@@ -53,6 +56,7 @@ std::int64_t claimed_back(const Order::Payment& payment) {
 OrderNow order_now(const Order::State& order) {
   OrderNow now;
   now.is_called_off = order.is_called_off;
+  now.has_new_codes = order.guest && order.guest->link_at > order.ended_at;
   if (const Order::Payment* payment = order.captured_payment()) {
     now.is_returned_twice = claimed_back(*payment) > order.total().minor;
     for (const LineItem& item : order.items()) {
@@ -86,7 +90,11 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
     if (read) order = read->state;
   }
   if (order) facts.order = order_now(*order);
-  const auto show_id = show_of_mail(request.kind, *about, order.get());
+  auto show_id = show_of_mail(request.kind, *about, order.get());
+  if (request.kind == MailKind::gift) {
+    const auto offered = co_await tickets_of_gift(call, GiftId{about->bytes()});
+    if (offered) show_id = only_show_of(*offered);
+  }
   if (show_id) {
     auto show = co_await show_summary(call, *show_id);
     if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};

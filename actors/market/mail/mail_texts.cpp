@@ -256,6 +256,10 @@ MailText Letter::text() const {
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
                    "\"{name}\", total {amount}.") +
+                  (details_.order.has_new_codes
+                       ? line("The address of this order was corrected, so the codes and links in "
+                              "earlier mail no longer work.")
+                       : "") +
                   attachment() + order_link()};
     case MailKind::sale:
       return {say("Sold: {title}"),
@@ -293,10 +297,10 @@ MailText Letter::text() const {
     case MailKind::transfer_received:
       return transfer();
     case MailKind::gift:
-      return {say("A gift for you: {name}"),
+      return {say("A gift for you: {title}"),
               line("{text} wants to give you {count, plural, one {# ticket} other {# tickets}} for "
                    "\"{name}\".",
-                   details_.giver.empty() ? say("Somebody") : one_line(details_.giver)) +
+                   details_.account.empty() ? say("Somebody") : one_line(details_.account)) +
                   line("Open this link, and sign in or create an account:") + token_url("/gift") +
                   line("Keep it private, because it gives the tickets to the first person who "
                        "accepts them.")};
@@ -325,7 +329,8 @@ MailText Letter::text() const {
                    "still be completed. Otherwise the ticket stays yours.") +
                   wallet_link()};
     case MailKind::resale_undone:
-      return {say("Your ticket is back: {title}"),
+      return {details_.overtaken == Overtaken::no ? say("Your ticket is back: {title}")
+                                                  : say("Resale undone: {title}"),
               line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
                    "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
                    "may have changed.") +
@@ -346,9 +351,22 @@ MailText Letter::text() const {
       return {
           say("Payment returned: {title}"),
           line("The shop had a technical fault and lost your order for \"{name}\". Its tickets are "
-               "not valid.\n{amount} will be refunded to the card that you paid with. If you have "
+               "not valid. If you have resold one, that sale is undone, and its proceeds are taken "
+               "back.\n{amount} will be refunded to the card that you paid with. If you have "
                "disputed the payment, your bank decides first.\nYou can order again:") +
               url("/")};
+    case MailKind::sale_lost:
+      return {say("Sale undone: {title}"),
+              line("The shop had a technical fault and lost an order for \"{name}\".\nIts buyer "
+                   "gets {amount} back, and you do not keep the proceeds. Its tickets are not "
+                   "valid, and can be sold again.") +
+                  url(sales_page())};
+    case MailKind::order_claimed:
+      return {say("Your order was added to an account: {title}"),
+              line("Your order for \"{name}\" now belongs to the account {text}, and its link no "
+                   "longer works.\nIf that was not your wish, contact the shop.",
+                   one_line(details_.account)) +
+                  order_link()};
     case MailKind::voided:
       return voiding();
     case MailKind::invitation:

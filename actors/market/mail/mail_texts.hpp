@@ -27,6 +27,7 @@ struct OrderNow {
   std::string void_reason = {};  // the latest
   bool is_called_off = false;
   bool is_returned_twice = false;  // its refunds and disputes add up to more than was paid
+  bool has_new_codes = false;      // since its address was corrected
 };
 
 struct MailDetails {
@@ -47,7 +48,7 @@ struct MailDetails {
   Language language = {};
   std::string guest_page = {};  // the path of a guest's private link
   bool is_at_counter = false;   // the recipient has neither an order page nor a wallet
-  std::string giver = {};
+  std::string account = {};     // the address of MailRequest::to, for a mail that goes elsewhere
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -214,6 +214,15 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!brand) co_return tl::unexpected{brand.error()};
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency, language));
   if (!facts) co_return tl::unexpected{facts.error()};
+  // The order may have been corrected or claimed between the two reads. The new codes must not go
+  // to the old address.
+  if (order_of_guest(request.to) && carries_tickets(request.kind)) {
+    const auto again = co_await on_loop(recipient_of(call_, request));
+    if (!again || again->email != recipient->email || again->guest != recipient->guest)
+      co_return failed_with(Failure::unavailable);
+  }
+  if (request.kind == MailKind::ticket_reinstated && facts->overtaken == Overtaken::otherwise)
+    co_return finished(MailOutcome::obsolete);
   if (request.kind == MailKind::message && !facts->message)
     co_return finished(MailOutcome::obsolete);
   if (email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
@@ -269,14 +278,9 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   MailDetails details{options_.public_url, language.amount(request.amount, options_.currency),
                       token_for(mail, recipient), !facts.tickets.empty()};
   details.language = language;
-  details.giver = recipient.email;
-  if (const auto order = order_of_guest(request.to)) {
-    details.is_at_counter = !recipient.guest && facts.show;
-    if (recipient.guest)
-      details.guest_page =
-          "/orders/" + order->hex() + "#guest=" +
-          signed_id(options_.link_key, TokenKind::guest, *order, recipient.guest->link_at);
-  }
+  details.account = recipient.email;
+  details.is_at_counter = order_of_guest(request.to) && !recipient.guest && facts.show;
+  details.guest_page = recipient.guest_page;
   details.organisation = recipient.organisation;
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.overtaken = facts.overtaken;

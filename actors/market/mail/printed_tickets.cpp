@@ -24,7 +24,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   if (show) {
     const Occasion& occasion = show->occasion;
     page.title = occasion.title;
-    if (!show->organizer.empty()) seller = show->organizer;
+    seller = show->organizer;
     std::string when = language.time_with_zone(occasion.starts_at, occasion.time_zone);
     if (occasion.ends_at)
       when +=
@@ -42,7 +42,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   }
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
   page.facts.emplace_back(language.say("Price"), language.amount(paid, currency));
-  page.facts.emplace_back(language.say("Seller"), std::move(seller));
+  if (!seller.empty()) page.facts.emplace_back(language.say("Seller"), std::move(seller));
   page.facts.emplace_back(language.say("Reference"), pass.reference);
   page.facts.emplace_back(language.say("Ticket"), pass.id.hex());
   page.note = language.say(

@@ -2,6 +2,7 @@
 
 #include <functional>
 
+#include "actors/market/admission/guest_links.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -37,9 +38,9 @@ Task<Recipient> buyer_of_lost_order(Invocation call, OrderId id) {
 }
 
 bool goes_to_seller(MailKind kind) {
-  return kind == MailKind::sale || kind == MailKind::dispute_opened ||
-         kind == MailKind::dispute_lost || kind == MailKind::payout_reversed ||
-         kind == MailKind::invitation;
+  return kind == MailKind::sale || kind == MailKind::sale_lost ||
+         kind == MailKind::dispute_opened || kind == MailKind::dispute_lost ||
+         kind == MailKind::payout_reversed || kind == MailKind::invitation;
 }
 
 Answered<Recipient> invited(const Organisation::State& organisation, const std::string& id) {
@@ -74,7 +75,13 @@ Task<Recipient> user_for(Invocation call, MailRequest request) {
   if (!order_of_guest(request.to)) co_return co_await account_for(call, request);
   const std::string email = order->state->contact.value_or(Contact{}).email;
   if (email.empty()) co_return rejected_as(Rejection::not_found);
-  co_return Recipient{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
+  Recipient guest{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
+  if (!guest.guest) co_return guest;
+  const SignedId link{*id, guest.guest->link_at};
+  const auto token = co_await guest_token(call, link);
+  if (!token) co_return tl::unexpected{token.error()};
+  guest.guest_page = "/orders/" + id->hex() + "#guest=" + *token;
+  co_return guest;
 }
 
 // The longest-standing owner whose account is open.
@@ -99,12 +106,15 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request) {
                                        request.to, call.deadline());
   if (!seller && !is(seller.error(), Rejection::not_found))
     co_return tl::unexpected{seller.error()};
-  if (request.kind == MailKind::invitation)
-    co_return seller ? recipients::invited(*seller->state, request.about)
-                     : rejected_as(Rejection::not_found);
-  if (seller && !seller->state->is_personal)
-    co_return co_await recipients::owner_for(call, std::move(request), *seller->state);
-  co_return co_await recipients::user_for(call, std::move(request));
+  auto finding = seller && !seller->state->is_personal
+                     ? recipients::owner_for(call, request, *seller->state)
+                     : recipients::user_for(call, request);
+  auto owner = co_await finding;
+  if (request.kind != MailKind::invitation) co_return owner;
+  if (!seller) co_return rejected_as(Rejection::not_found);
+  auto invited = recipients::invited(*seller->state, request.about);
+  if (invited && owner) invited->account.language = owner->account.language;
+  co_return invited;
 }
 
 }  // namespace usher

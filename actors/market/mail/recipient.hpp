@@ -17,6 +17,7 @@ struct Recipient {
   Account::State account;  // empty if a restore has lost it, for a guest, and for an invitation
   std::string organisation = {};  // its id, if the recipient gets the mail as its owner
   std::optional<OnlineGuest> guest = {};
+  std::string guest_page = {};  // the path of a guest's private link
 
   [[nodiscard]] std::string language() const {
     return guest ? guest->language : account.language.value_or("");

@@ -7,16 +7,22 @@
 
 namespace usher {
 
-void MailBatch::add(MailRequest request) {
+void MailBatch::add(MailRequest request, std::string address) {
   if (!all_nodes_read_customer_records()) return;
   // The id only has to be unique within its slot and second. It is never computed again.
   const std::string origin =
       ByteWriter{}.text(context_.stream).u64(context_.version).u64(out_.births.size()).take();
   const auto id = MailId::mint(context_.now, context_.slot, std::hash<std::string>{}(origin));
-  Mail::Event queued = Mail::Queued{std::move(request), context_.now};
-  if (all_nodes_read_release_0_4()) std::get<Mail::Queued>(queued).order = order_;
-  const Mail::State mail = Mail::evolve(nullptr, queued);
-  out_.births.push_back({stream_of(id), 0, {encode(queued)}, encode_state(mail)});
+  const Mail::Queue queue{std::move(request), std::move(address),
+                          all_nodes_read_release_0_4() ? order_ : std::nullopt};
+  const auto decided = Mail::decide(nullptr, queue, context_.now);
+  Mail::State mail;
+  std::vector<decltype(encode(decided->events.front()))> records;
+  for (const Mail::Event& event : decided->events) {
+    mail = Mail::evolve(&mail, event);
+    records.push_back(encode(event));
+  }
+  out_.births.push_back({stream_of(id), 0, std::move(records), encode_state(mail)});
   derive_state<Mail>(id, nullptr, mail, out_);
 }
 

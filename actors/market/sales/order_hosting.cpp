@@ -86,6 +86,8 @@ void tell_of_loss(MailBatch& mail, const OrderId& id, const LostOrder& lost, con
   if (lost.resold) mail.add({MailKind::resale_undone, payee, lost.resold->hex(), lost.title});
   if (lost.unreturned != Money{})
     mail.add({MailKind::payment_returned, lost.buyer, id.hex(), lost.title, lost.unreturned});
+  if (lost.unreturned != Money{} && !lost.resold && !payee.text.empty())
+    mail.add({MailKind::sale_lost, payee, id.hex(), lost.title, lost.unreturned});
 }
 
 // A verdict on a payment that bought nothing has no refund record.
@@ -214,6 +216,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);
+  if (before->buyer != order.buyer && !guests_address(*before).empty())
+    mail.add({MailKind::order_claimed, order.buyer, id.hex(), title}, guests_address(*before));
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   tell_of_refunds(mail, id, *before, order);
 }

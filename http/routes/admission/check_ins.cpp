@@ -4,6 +4,7 @@
 
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/admission/undo_admission.hpp"
+#include "actors/market/audience/order_search.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/shows/local_time.hpp"
@@ -287,15 +288,22 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   if (!link) co_return link.error();
   auto finding = account_named_in(context, *body);
   const auto user = co_await std::move(finding);
-  std::vector<TicketRow> rows;
   // An unknown address looks like one without tickets.
-  if (!user && user.error().status == 400) co_return private_json(200, "[]");
-  if (!user) co_return user.error();
+  if (!user && user.error().status != 400) co_return user.error();
+  auto searching = result_of(guests_with(context.call_by({}), link->staff.seller,
+                                         body->text("email").value_or(""), link->staff.show));
+  const auto guests = co_await std::move(searching);
+  if (!guests) co_return problem(guests.error());
+  std::vector<TicketSelection> selections;
+  for (const UserId& guest : *guests)
+    selections.push_back({TicketSelection::Kind::bought_by, guest});
+  if (user) {
+    selections.push_back({TicketSelection::Kind::bought_by, user->state->user});
+    selections.push_back({TicketSelection::Kind::received_by, user->state->user});
+  }
+  std::vector<TicketRow> rows;
   const PageRequest newest{looked_up_max, {}, client_key(request.client)};
-  static constexpr std::array kinds{TicketSelection::Kind::bought_by,
-                                    TicketSelection::Kind::received_by};
-  for (const auto kind : kinds) {
-    const TicketSelection selection{kind, user->state->user};
+  for (const TicketSelection& selection : selections) {
     auto listing = sold_tickets(context, selection, newest);
     const auto page = co_await std::move(listing);
     if (!page) co_return problem(page.error());

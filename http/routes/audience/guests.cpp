@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/admission/guest_links.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "base/hex.hpp"
@@ -86,12 +87,13 @@ asio::awaitable<Response> post_guest_order(Context& context, const Request& requ
     co_return placed.error();
   }
   // A repeat gets the first link, even if that has been revoked.
-  auto response = private_json(
-      201, json_of([&](JsonWriter& json) {
-        json.begin_object().field("orderId", placed->id.hex());
-        json.field("token", signed_id(context.options.auth.key, TokenKind::guest, placed->id))
-            .end_object();
-      }));
+  auto signing = result_of(guest_token(context.call_by({}), {placed->id, 0}));
+  const auto token = co_await std::move(signing);
+  if (!token) co_return problem(failed_with(Failure::unknown).value());
+  auto response = private_json(201, json_of([&](JsonWriter& json) {
+                                 json.begin_object().field("orderId", placed->id.hex());
+                                 json.field("token", *token).end_object();
+                               }));
   response.header("Location", "/api/orders/" + placed->id.hex());
   co_return response;
 }
@@ -105,8 +107,10 @@ asio::awaitable<Response> post_claim(Context& context, const Request& request) {
   if (!session) co_return session.error();
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const auto link =
-      read_signed_id(context.options.auth.key, TokenKind::guest, body->text("token").value_or(""));
+  auto checking =
+      result_of(read_guest_token(context.call_by({}), body->text("token").value_or("")));
+  const auto link = co_await std::move(checking);
+  if (!link && !is(link.error(), Rejection::not_owner)) co_return problem(link.error());
   if (!link || link->id != id) co_return link_is_invalid();
   auto claiming = result_of(claim_order(context.call_by(session->user), *id, link->epoch));
   const auto order = co_await std::move(claiming);

@@ -1,7 +1,7 @@
 // Helping a buyer: an order's mail, its address, and sending its tickets again.
 #include <utility>
 
-#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/admission/guest_links.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "http/front/json.hpp"
@@ -97,14 +97,14 @@ asio::awaitable<Response> post_address(Context& context, const Request& request)
   auto correcting = result_of(correct_address(context.call_by(sale->caller), sale->id, *email));
   const auto order = co_await std::move(correcting);
   if (!order) co_return problem(order.error());
-  co_return private_json(
-      200, json_of([&](JsonWriter& json) {
-        json.begin_object();
-        if (const auto& guest = order->state->guest; guest && sale->viewer.is_buyer)
-          json.field("token", signed_id(context.options.auth.key, TokenKind::guest, sale->id,
-                                        guest->link_at));
-        json.end_object();
-      }));
+  const auto& guest = order->state->guest;
+  if (!guest || !sale->viewer.is_buyer) co_return private_json(200, "{}");
+  auto signing = result_of(guest_token(context.call_by({}), {sale->id, guest->link_at}));
+  const auto token = co_await std::move(signing);
+  if (!token) co_return problem(failed_with(Failure::unknown).value());
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.begin_object().field("token", *token).end_object();
+                         }));
 }
 
 }  // namespace

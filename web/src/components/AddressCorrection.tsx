@@ -9,7 +9,7 @@ export function AddressCorrection({ run }: { run: (email: string) => Promise<unk
       label={t`Correct the address`}
       look="plain"
       fields={[{ name: 'email', label: t`New e-mail address`, type: 'email', autoComplete: 'off' }]}
-      confirm={({ email = '' }) => ({ question: t`Send the tickets to ${email}?`, consequence: t`The old link and the old codes stop working.`, yes: t`Yes, correct it`, no: t`Back` })}
+      confirm={({ email = '' }) => ({ question: t`Send the tickets to ${email}?`, consequence: t`The old link, the old codes and the links of open gifts stop working.`, yes: t`Yes, correct it`, no: t`Back` })}
       run={({ email = '' }) => run(email.trim())}
       done={t`The address is changed.`}
     />

@@ -3,8 +3,8 @@ import { readStored, removeStored, writeStored } from './storage';
 
 const storageName = (orderId = /^\/orders\/(\w+)/.exec(window.location.pathname)?.[1]): string => `usher:guest:${orderId}`;
 
-/** Of the order whose page is open. */
-export const guestToken = (): string | undefined => readStored<string>('local', storageName()) ?? undefined;
+/** By default, of the order whose page is open. */
+export const guestToken = (orderId?: string): string | undefined => readStored<string>('local', storageName(orderId)) ?? undefined;
 
 export function keepGuestToken(orderId: string, token: string | undefined): void {
   if (token) writeStored('local', storageName(orderId), token);

@@ -1,12 +1,14 @@
 // Moves the token of a private link out of the address bar, before the page reads anything with it.
 import { useEffect, useState } from 'react';
 
-export function useLinkToken(name: string, keep: (token: string) => void): void {
-  useState(() => {
+/** Returns whether the page was opened by such a link. */
+export function useLinkToken(name: string, keep: (token: string) => void): boolean {
+  const [isOpened] = useState(() => {
     const token = new URLSearchParams(window.location.hash.slice(1)).get(name);
-    if (!token) return;
+    if (!token) return false;
     keep(token);
     window.history.replaceState(window.history.state, '', window.location.pathname);
+    return true;
   });
   // Another link to the same page changes only the fragment.
   useEffect(() => {
@@ -14,4 +16,5 @@ export function useLinkToken(name: string, keep: (token: string) => void): void 
     window.addEventListener('hashchange', reload);
     return () => window.removeEventListener('hashchange', reload);
   }, [name]);
+  return isOpened;
 }

@@ -34,6 +34,8 @@ std::string_view name_of(MailKind kind) {
                                 "seats_moved",
                                 "message",
                                 "resale_cancelled",
+                                "sale_lost",
+                                "order_claimed",
                                 "gift",
                                 "change_address",
                                 "address_notice"};

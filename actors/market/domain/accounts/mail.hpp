@@ -49,7 +49,9 @@ enum class MailKind : std::uint8_t {
   seats_moved,        // to the holder, with the PDF: order id, title
   message,  // to a holder, from the seller: order id, title, quantity (the message's number)
   resale_cancelled,  // to the reseller: show id, title, amount
-  // These three go to the mail's own address.
+  sale_lost,         // to the payee of an order that a restore has lost: order id, title, amount
+  // These go to the mail's own address.
+  order_claimed,   // to the guest; `to` is the account: order id, title
   gift,            // `to` is the giver: gift id, title, quantity
   change_address,  // to the new address: until, title (its link's password mark in hex)
   address_notice,  // to the old one
@@ -78,6 +80,10 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
          kind == MailKind::seats_moved;
+}
+
+[[nodiscard]] constexpr bool carries_tickets(MailKind kind) {
+  return delivers_tickets(kind) || kind == MailKind::show_changed;
 }
 
 struct MailRequest {

@@ -27,7 +27,7 @@ export function GiftPage(): ReactNode {
   const body = { token: readStored<string>('session', storage_name) ?? '' };
   const { data: tickets, failureReason } = useQuery({
     queryKey: ['gift', body],
-    queryFn: async () => (await send<Schemas['GiftTicket'][]>('POST', '/api/gifts/preview', { body, actsFor: null })).data,
+    queryFn: async () => (await send<Schemas['GiftTicket'][]>('POST', '/api/gifts/preview', { body, actsFor: null })).data.sort((a, b) => a.id.localeCompare(b.id)),
     gcTime: 0,
   });
   async function accept(): Promise<void> {

@@ -42,7 +42,7 @@ function nextShowFirst(passes: Pass[]): Pass[] {
   const now = serverNow();
   const groupOf = ({ show }: Pass): number => (!show ? 1 : Date.parse(show.endsAtUtc) > now ? 0 : 2);
   const distanceOf = ({ show }: Pass): number => (show ? Date.parse(show.startsAtUtc) * (Date.parse(show.endsAtUtc) > now ? 1 : -1) : 0);
-  return [...passes].sort((a, b) => groupOf(a) - groupOf(b) || distanceOf(a) - distanceOf(b));
+  return [...passes].sort((a, b) => groupOf(a) - groupOf(b) || distanceOf(a) - distanceOf(b) || (a.showId ? a.id.localeCompare(b.id) : 0));
 }
 
 function PassList({ passes }: { passes: Pass[] }): ReactNode {

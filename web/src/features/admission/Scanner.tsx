@@ -222,8 +222,9 @@ function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
             <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && t`Door reference: ${{ reference: ticket.reference }}`, pauseOf(ticket) ?? ticketStates()[ticket.status]]}>
-              {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{t`Undo`}</Button>}
-              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{t`Admit`}</Button>}
+              {/* The second click of a double click would refuse the guest, or undo the first. */}
+              {ticket.status === 'admitted' && <Button onClick={({ detail }) => detail < 2 && undo(scanOf(ticket))}>{t`Undo`}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={({ detail }) => detail < 2 && check({ ticketId: ticket.id, codeId: ticket.codeId })}>{t`Admit`}</Button>}
             </Row>
           ))}
       </ul>

@@ -67,7 +67,7 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
         {ledger?.truncated && <Notice>There are so many debts that the advanced amount counts only the oldest.</Notice>}
         {ledger?.overpaid?.map(({ payeeId, amount }) => (
           <Notice key={payeeId} tone="wait" title={`Payee\u00a0${payeeId}`}>
-            {`This payee owes ${money(amount, currency)} of a payout for sales that the restored backup does not have. Payout runs collect it.`}
+            {`This payee owes ${money(amount, currency)} of a payout for sales that the restored backup does not have. Payout runs collect it. If you released money early after the backup, repeat that first.`}
           </Notice>
         ))}
         {ledger?.books.map((books) => <Books key={books.mode} books={books} />)}

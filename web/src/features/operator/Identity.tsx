@@ -1,6 +1,6 @@
 // The shop's name, colour, contact, logo and legal pages.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
 import { Field } from '@/components/Field';
@@ -27,6 +27,8 @@ function useSaving<T>(request: (input: T) => Promise<ShopIdentity>) {
 const put = (path: string, body: object, bearer: string): Promise<ShopIdentity> => command('PUT', `/api/admin/shop${path}`, { body, bearer, actsFor: null });
 
 export function Identity({ token }: { token: string }): ReactNode {
+  const client = useQueryClient();
+  useEffect(() => void client.invalidateQueries({ queryKey: keys.shop }), [client]);
   return (
     <>
       <Details token={token} />

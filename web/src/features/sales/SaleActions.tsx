@@ -192,17 +192,12 @@ function Relisting({ sale, operatorToken }: Props): ReactNode {
   const client = useQueryClient();
   const { chosen, choice } = useTicketChoice(voidOnes(sale));
   const ids = chosen.map(({ ticketId }) => ticketId);
-  const question = {
-    question: plural({ count: ids.length }, { one: 'Put this ticket back on sale?', other: 'Put # tickets back on sale?' }),
-    consequence: t`Anybody can buy the place at once. If a chargeback is reversed later, its buyer is refunded instead of getting the ticket back.`,
-    yes: t`Yes, put back on sale`,
-    no: t`Back`,
-  };
   const run = (): Promise<Sale> => relistTickets(sale, ids, operatorToken).finally(() => client.invalidateQueries({ queryKey: keys.orders }));
   return (
     <>
       {choice}
-      <div className={css.narrow}>{ids.length > 0 && <CommandForm label={t`Put back on sale`} fields={[]} confirm={question} run={run} />}</div>
+      <p className={css.meta}>{t`Anybody can buy the place at once. If a chargeback is reversed later, its buyer is refunded, unless the ticket was voided without a refund.`}</p>
+      <div className={css.narrow}>{ids.length > 0 && <CommandForm label={t`Put back on sale`} fields={[]} run={run} />}</div>
     </>
   );
 }

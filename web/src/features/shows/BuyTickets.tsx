@@ -10,6 +10,7 @@ import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
 import { isRefusal } from '@/lib/api';
 import { money } from '@/lib/format';
+import { guestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { patiently } from '@/lib/patiently';
@@ -234,7 +235,8 @@ function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hal
   return (
     <>
       <ErrorNotice error={reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
-      {show.needsAccount && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
+      {isRefusal(reserve.error, 'account_required', 403) && <ButtonLink to="/account">{t`Get a new confirmation link`}</ButtonLink>}
+      {show.needsAccount && !reserve.error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
       {isGuest && isAsking && isReady ? (
         <Suspense fallback={null}>
           <GuestForm showId={show.id} label={label} order={bodyOf({ cart, code })} />
@@ -248,7 +250,7 @@ function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hal
       )}
       {isReady && (user || isAsking) && <TermsNote />}
       {user === null && <ButtonLink look={isGuest ? 'quiet' : 'primary'} to={wayIn()}>{t`Sign in to buy`}</ButtonLink>}
-      {lastOrder && !label && <ButtonLink to={`/orders/${lastOrder}`}>{t`Go to your last order`}</ButtonLink>}
+      {lastOrder && guestToken(lastOrder) && !label && <ButtonLink to={`/orders/${lastOrder}`}>{t`Go to your last order`}</ButtonLink>}
     </>
   );
 }
