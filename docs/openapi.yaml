@@ -2041,6 +2041,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '412': {$ref: '#/components/responses/OtherETag'}
+        '415': {$ref: '#/components/responses/Refused'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}

@@ -110,7 +110,8 @@ class Roles(SharedShop):
             "voidTickets": (MANAGE, lambda: ("POST", f"orders/{self.sale()['orderId']}/void",
                                              {"reason": "Fraud"})),
             "relistTickets": (MANAGE, lambda: ("POST", f"orders/{self.voided()}/relist", None)),
-            "listOrderMail": (SALES, lambda: ("GET", f"orders/{self.sale()['orderId']}/mail", None)),
+            "listOrderMail":
+                (SALES, lambda: ("GET", f"orders/{self.sale()['orderId']}/mail", None)),
             "resendTickets": (COUNTER, lambda: ("POST", f"orders/{self.sale()['orderId']}/mail",
                                                 None)),
             "listSales": (SALES, fixed("GET", "seller/sales")),
@@ -181,7 +182,8 @@ class Roles(SharedShop):
             "moveBuyer": (COUNTER, fixed("POST", f"orders/{seated['orderId']}/move",
                                          {"moves": [{"from": old, "to": new}]})),
             "setOrderContact": (COUNTER, fixed("PUT", f"{cash}/contact", {"name": "Kim"})),
-            "correctAddress": (COUNTER, fixed("POST", f"{cash}/address", {"email": "k@example.com"})),
+            "correctAddress":
+                (COUNTER, fixed("POST", f"{cash}/address", {"email": "k@example.com"})),
             "eraseOrderContact": (COUNTER, fixed("DELETE", f"{cash}/contact")),
             "getInvoiceDetails": (SALES, fixed("GET", "seller/invoice-details")),
             "setInvoiceDetails": (MANAGE, fixed("PUT", "seller/invoice-details", details)),

@@ -45,7 +45,7 @@ class Call:
             response = connection.getresponse()
             if response.headers.get_content_type() == "text/event-stream":
                 return Answer(response.status, response.headers, self.first_event(response))
-            is_binary = response.headers.get_content_type() in ("application/pdf", "image/jpeg")
+            is_binary = response.headers.get_content_type().startswith(("application/pdf", "image"))
             text = response.read().decode("latin-1" if is_binary else "utf-8")
             return Answer(response.status, response.headers, text)
 

@@ -195,7 +195,8 @@ class Conventions(RouteCase):
                 self.check_that_no_address_is_stored(operation)
 
         def check_stored():
-            stored = {shop: stored_bytes(shop) for shop in (self, self.with_mail)}
+            shops = (self, self.with_mail, self.with_ticket_mail)
+            stored = {shop: stored_bytes(shop) for shop in shops}
             self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
             return stored[self]
 

@@ -22,7 +22,8 @@ WEBHOOK_SECRET = "whsec_of_the_route_tests"
 SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
             "orders.live_per_buyer_max": "0", "subscriptions.count_max": "1000",
             "rate.signins_per_minute_per_client": "0", "rate.signups_per_minute_per_client": "0",
-            "webhooks.http": "true", "webhooks.private_addresses": "true"}
+            "webhooks.http": "true", "webhooks.private_addresses": "true",
+            "orders.guest_places_max": "10000"}
 NUMBERS = itertools.count(1)
 
 
@@ -76,6 +77,13 @@ class RouteCase(ShopCase):
         """A second shop, which sends mail and pays its sellers through payout accounts."""
         other = self.another_shop()
         other.start({"payments.connect": "true"})
+        return other
+
+    @cached_property
+    def with_ticket_mail(self):
+        """A shop that sends mail and has sales, which would wake the webhooks of `with_mail`."""
+        other = self.another_shop()
+        other.start()
         return other
 
     @cached_property

@@ -77,5 +77,18 @@ class Gifts(SharedShop):
         self.assertEqual(self.ben.tries("POST", "gifts/accept", **gift), "204")
 
 
+class UnconfirmedGiver(SharedShop):
+    sends_mail = True
+    settings = {"tickets.transfer_needs_confirmation": "true"}
+
+    def test_a_received_ticket_is_passed_on_only_from_a_confirmed_address(self):
+        wanted = {"ticketIds": [self.ann.buy(self.seller.sell())["id"]]}
+        self.ben.does("POST", "gifts/accept", **self.ann.does("POST", "gifts", **wanted))
+        self.assertEqual(self.ben.tries("POST", "gifts", **wanted), "403 address_unconfirmed")
+        self.ben.does("POST", "users/confirmation/complete",
+                      token=self.link_token(self.ben, "Confirm"))
+        self.assertEqual(self.ben.tries("POST", "gifts", **wanted), "201")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -36,6 +36,7 @@ class Guests(GuestShop):
 
     def test_a_link_outlasts_a_new_session_key(self):
         tickets = self.guest.book(self.show)
+        self.addCleanup(self.restart)
         with mock.patch.dict(SECRETS, JWT_KEY="another-key-that-ends-all-the-sessions"):
             self.restart()
         self.assertEqual(self.ann.tries("GET", "orders"), "401 not_authorized")

@@ -15,7 +15,8 @@ class Identity(OfficeShop):
     sends_mail = True
 
     def write(self, page, text):
-        return self.operator.does("PUT", f"admin/shop/pages/{page}", text=text)["versions"].get(page)
+        shop = self.operator.does("PUT", f"admin/shop/pages/{page}", text=text)
+        return shop["versions"].get(page)
 
     def test_mail_and_tickets_carry_it_and_users_text_stays_text(self):
         self.operator.does("PUT", "admin/shop", name="Stage & <Co>", colour="#FFEE00",
@@ -39,12 +40,14 @@ class Identity(OfficeShop):
         for field, value in (("colour", "red;x:y"), ("name", "n" * 61), ("email", "nobody")):
             self.assert_refused(self.operator.call("PUT", "admin/shop", **{field: value}),
                                 "invalid_identity", field)
-        self.assert_refused(self.operator.call("PUT", "admin/shop/pages/terms", text="t" * 40_001),
-                            "invalid_identity", "text")
+        for text in ("t" * 40_001, "ü" * 33_000):
+            self.assert_refused(self.operator.call("PUT", "admin/shop/pages/terms", text=text),
+                                "invalid_identity", "text")
         self.node.call("PUT", "/api/admin/shop/logo", b"<svg/>", self.operator.headers, 415)
 
     def test_a_legal_page_runs_no_script_and_loads_nothing(self):
-        self.write("privacy", "**Hi** <script>x</script> ![a](https://x.example/a) [b](javascript:x)")
+        self.write("privacy",
+                   "**Hi** <script>x</script> ![a](https://x.example/a) [b](javascript:x)")
         html = self.visitor.does("GET", "shop/pages/privacy")["html"]
         self.assertIn("<strong>Hi</strong>", html)
         self.assertNotRegex(html, "<script|<img|javascript:")

@@ -9,6 +9,7 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/sales/order_access.hpp"
 
 namespace usher {
 namespace gift_steps {
@@ -17,6 +18,26 @@ namespace {
 Task<Seen<Ticket>> change(Invocation call, TicketId id, Ticket::Command command) {
   co_return co_await task_of(call.market.tickets, &TicketService::ask, id, command,
                              call.ask_options());
+}
+
+// The ticket itself checks its holder, unless only its order knows who that is.
+Task<Seen<Ticket>> read_for_giver(Invocation call, TicketId id) {
+  auto ticket = co_await task_of(call.market.tickets, &TicketService::get, id, call.deadline());
+  if (!ticket) co_return ticket;
+  const Ticket::Hold* sale = ticket->state->sale();
+  if (!sale) co_return rejected_as(Rejection::not_owner);
+  if (!sale->holder) {
+    const auto order = co_await read_own_order(call, sale->order);
+    if (!order) co_return tl::unexpected{order.error()};
+  }
+  if (sale->transferred && sale->holder == call.user() &&
+      call.market.rules.transfer_needs_confirmation) {
+    const auto own =
+        co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
+    if (!own) co_return tl::unexpected{own.error()};
+    if (!own->state.confirmed) co_return rejected_as(Rejection::address_unconfirmed);
+  }
+  co_return ticket;
 }
 
 }  // namespace
@@ -28,18 +49,16 @@ Task<std::monostate> offer_gift(Invocation call, GiftId gift, std::vector<Ticket
   Mail::Queue mail{{MailKind::gift, call.user(), gift.hex(), {}, {}, tickets.size()}, email};
   std::vector<Task<Seen<Ticket>>> offers;
   for (const TicketId& id : tickets) {
-    const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of, id,
-                                       call.user(), call.deadline());
-    if (!pass) co_return tl::unexpected{pass.error()};
-    if (pass->status == Pass::Status::unconfirmed)
-      co_return rejected_as(Rejection::address_unconfirmed);
-    const Ticket::Command offer = Ticket::OfferGift{{call.user(), pass->order}, gift};
-    if (const auto decided = Ticket::decide(&pass->ticket, offer, call.market.now()); !decided)
+    const auto read = co_await gift_steps::read_for_giver(call, id);
+    if (!read) co_return tl::unexpected{read.error()};
+    const Ticket::State& ticket = *read->state;
+    const Ticket::Command offer = Ticket::OfferGift{{call.user(), ticket.sale()->order}, gift};
+    if (const auto decided = Ticket::decide(&ticket, offer, call.market.now()); !decided)
       co_return rejected_as(decided.error());
     offers.push_back(gift_steps::change(call, id, offer));
     std::string& title = mail.request.title;
-    if (title.empty()) title = pass->ticket.listing.title;
-    if (title != pass->ticket.listing.title && !title.ends_with(", ...")) title += ", ...";
+    if (title.empty()) title = ticket.listing.title;
+    if (title != ticket.listing.title && !title.ends_with(", ...")) title += ", ...";
   }
   const auto offered = co_await usher::all_of(std::move(offers));
   if (!offered) co_return tl::unexpected{offered.error()};

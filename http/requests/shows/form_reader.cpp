@@ -29,6 +29,10 @@ bool FormReader::read_text(const Field& field, std::size_t length_max, std::stri
   const bool is_text =
       node->kind == Kind::string || node->kind == Kind::number || node->kind == Kind::null;
   if (is_text && count_code_points(text) <= length_max) {
+    if (node->text.size() >= JsonNode::text_bytes_max) {  // the parser may have cut it
+      complain(field, "must be at most " + std::to_string(JsonNode::text_bytes_max - 1) + " bytes");
+      return false;
+    }
     value = normal_form(text);
     return true;
   }

@@ -6,6 +6,8 @@ from png import png
 from route_case import OPERATOR, PASSWORD, REASON, TITLE, WIDE, category, longest_address
 from shop_case import User
 
+LEGAL_WIDE_MAX = 65_535 // len(WIDE.encode())
+
 
 def bearer(answer):
     return {"Authorization": f"Bearer {answer['token']}"}
@@ -28,12 +30,6 @@ def guest_purchase(shop):
     return order
 
 
-def mailing(shop):
-    other = shop.with_mail
-    other.onboard(other.seller)
-    return other
-
-
 def create_visitor(shop):
     return Call(shop, {}, 201, wanted={"token": bool})
 
@@ -53,7 +49,7 @@ def claim_order(shop):
 
 
 def correct_address(shop):
-    shop = mailing(shop)
+    shop = shop.with_ticket_mail
     order, email = guest_purchase(shop)["orderId"], longest_address()
     return Call(shop, OPERATOR, args=(order,), body={"email": email, "reason": REASON}, cpu_s=3,
                 read=shop.reader(f"/api/orders/{order}/payment", OPERATOR), address=email,
@@ -61,11 +57,13 @@ def correct_address(shop):
 
 
 def list_order_mail(shop):
-    return Call(shop, OPERATOR, args=(cash_sale(shop),), wanted={"mail": [{"kind": "confirmation"}]})
+    shop = shop.with_ticket_mail
+    order, _ = shop.purchase(shop.user(), 1)
+    return Call(shop, OPERATOR, args=(order,), wanted={"mail": [{"kind": "confirmation"}]}, cpu_s=3)
 
 
 def resend_tickets(shop):
-    shop = mailing(shop)
+    shop = shop.with_ticket_mail
     order, _ = shop.purchase(shop.user(), 1)
     return Call(shop, OPERATOR, 202, args=(order,), body={"reason": REASON}, wanted=2, cpu_s=3,
                 read=lambda: len(shop.get(f"/api/orders/{order}/mail", OPERATOR)["mail"]))
@@ -154,7 +152,7 @@ def set_shop(shop):
 
 def set_legal_page(shop):
     return identity_write(shop, "/pages/terms", {"text": "Before"}, args=("terms",),
-                          body={"text": WIDE * shop.most(40_000)})
+                          body={"text": WIDE * shop.most(LEGAL_WIDE_MAX)})
 
 
 def set_logo(shop):
@@ -176,6 +174,6 @@ def get_logo(shop):
 
 
 def get_legal_page(shop):
-    body = {"text": WIDE * 40_000}
+    body = {"text": WIDE * LEGAL_WIDE_MAX}
     shop.node.call("PUT", "/api/admin/shop/pages/imprint", body, OPERATOR, 200)
     return Call(shop, {}, args=("imprint",), wanted=body)

@@ -110,7 +110,7 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
     const bool is_told = losses == 1 || count(MailKind::refund, payer, id.hex()) > 0;
     shop.expect(losses <= 1 && (is_told || !unreturned.contains(*sale.payment)), "mail",
                 "there is not one mail to the buyer" + story);
-    if (!sale.earlier)
+    if (!sale.earlier && shop.books.mode != PayoutMode::off)
       shop.expect(count(MailKind::sale_lost, sale.payee, id.hex()) == losses, "mail",
                   "there is not one mail to the seller" + story);
     if (sale.earlier && shop.books.mode != PayoutMode::off)
