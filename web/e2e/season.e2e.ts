@@ -297,7 +297,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await inspect(owner.page, 'season-invoices');
 
   const pdfOf = (total: number): Promise<string> => textOfPdf(list.getByRole('link', { name: numberOf(total) }));
-  const printed = (...amounts: number[]): string => amounts.map((cents) => `${typed(cents)} EUR`).join(' ');
+  const printed = (...amounts: number[]): string => amounts.map((cents) => `${cents < 0 ? '-' : ''}€${typed(Math.abs(cents))}`).join(' ');
   const annsInvoice = await pdfOf(online.kept);
   for (const text of [`Invoice ${numberOf(online.kept)}`, 'Town Theatre Ltd', 'DE123456789', 'Ann Example', '2 Park Lane', 'Tax 7%']) expect(annsInvoice).toContain(text);
   expect(annsInvoice).toContain(`After a discount of ${printed(members_discount)} Includes a booking fee of ${printed(booking_fee)}`);

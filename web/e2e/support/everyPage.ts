@@ -233,7 +233,7 @@ export async function everyPage(house: House): Promise<Tour> {
       await page.getByRole('listitem').filter({ hasText: 'payment:created' }).first().waitFor();
     }),
     operatorTab('money', (page) => page.getByText('No dispute is open.').waitFor()),
-    operatorTab('support', (page) => page.getByText('No actions so far.').waitFor()),
+    operatorTab('support', (page) => page.getByText('Changed identity').waitFor()),
     { name: 'address-change', who: 'stranger', path: '/auth/address', shows: 'Your password' },
     { name: 'gift-gone', who: 'stranger', path: '/gift', shows: 'This link is incomplete' },
     { name: 'imprint', who: 'stranger', path: '/imprint', shows: 'Registered in Bonn' },
