@@ -259,6 +259,22 @@ TEST_CASE("a payout must be on both sides, unless it is under way or no longer k
   CHECK(kinds() == "transfer_mismatch");
 }
 
+TEST_CASE("a restore undoes a paid resale that was open in the backup and has ended since") {
+  const RestoreTimes times{10'000, 20'000};
+  Order::State order{};
+  order.resale.emplace().by_payout = true;
+  order.status = Order::Status::cancelled;
+  order.ended_at = times.restored_at;
+  Order::Payment& late = order.payments.emplace_back();
+  late.token = "pm_card";
+  late.status = Order::PaymentStatus::refund_due;
+  CHECK(times.has_undone_resale(order));
+  SUBCASE("not paid") { late.status = Order::PaymentStatus::declined; }
+  SUBCASE("ended before") { order.ended_at = times.backup_at; }
+  SUBCASE("placed after") { order.placed_at = times.restored_at; }
+  CHECK_FALSE(times.has_undone_resale(order));
+}
+
 TEST_CASE("a restore recovers only payments that it can have lost") {
   const RestoreTimes times{10'000'000, 20'000'000};
   std::vector<UnknownPayment> unknown;

@@ -561,6 +561,20 @@ TEST_CASE("a late win gives back the tickets that only the chargeback had taken"
   CHECK(sale.tickets == 1);
 }
 
+TEST_CASE("after a late win, the refund for a relisted ticket does not name a voided one") {
+  Sale sale{Payouts::held, {6'000, 4'000}};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  auto voiding = sale.request({seat(1)}, true);
+  voiding.void_reason = "fraud";
+  sale.run(voiding);
+  auto relisting = sale.request({seat(0), seat(1)}, true);
+  relisting.only_relists = true;
+  sale.run(relisting);
+  sale.dispute_is(Dispute::Status::won, 10'000);
+  CHECK(sale.paid().refunds.at(0).amount.minor == 6'000);
+  CHECK(sale.paid().refunds.at(0).tickets == std::vector{seat(0)});
+}
+
 TEST_CASE("a ticket that was voided during a lost dispute stays void after a late win") {
   Sale sale{Payouts::direct};
   sale.dispute_is(Dispute::Status::lost, 10'000);

@@ -96,6 +96,16 @@ void RestoreTimes::note(const Order::State& order) {
   for (const Order::Payment& payment : order.payments) take(payment.at);
 }
 
+bool RestoreTimes::has_undone_resale(const Order::State& order) const {
+  // An adopted payment has no token, and its order tells the reseller itself.
+  const auto was_paid = [](const Order::Payment& each) {
+    return each.has_charge() && !each.token.empty();
+  };
+  return order.resale && order.resale->by_payout && order.status == Order::Status::cancelled &&
+         order.placed_at <= backup_at && order.ended_at > backup_at &&
+         std::ranges::any_of(order.payments, was_paid);
+}
+
 RecoveryPlan plan_recovery(const RestoreTimes& times, const std::vector<UnknownPayment>& unknown) {
   const TimeMs earliest = times.backup_at - ReconciliationScope::grace_ms;
   RecoveryPlan plan;

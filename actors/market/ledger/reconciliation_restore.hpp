@@ -17,6 +17,9 @@ struct RestoreTimes {
 
   // Moves backup_at to the order's latest time before the restore.
   void note(const Order::State& order);
+  // A resale that was waiting for the bank in the backup can time out before it learns that it was
+  // paid. Its reseller had been told of the sale.
+  [[nodiscard]] bool has_undone_resale(const Order::State& order) const;
 };
 
 struct RecoveryPlan {

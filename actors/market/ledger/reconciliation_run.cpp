@@ -13,6 +13,7 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/reconciliation_payouts.hpp"
 #include "actors/market/ledger/reconciliation_restore.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
@@ -362,12 +363,33 @@ class Run {
     return recovered_.empty() ? Step<void>{} : read_both_sides();
   }
 
+  // Each mail has the id of its order, so a repeated run sends no second one.
+  Step<void> tell_resellers() {
+    std::vector<OrderRow> undone;
+    Step<void> done = for_each_order([&](const OrderRow& row) {
+      if (restore_->has_undone_resale(row.state)) undone.push_back(row);
+    });
+    for (auto row = undone.begin(); done && row != undone.end(); ++row) {
+      const Order::State& order = row->state;
+      const Mail::Queue mail{{MailKind::resale_undone, order.resale->reseller,
+                              order.ticket.id.hex(), order.ticket.title},
+                             {},
+                             row->id};
+      const auto queue = [&](auto then) {
+        market_.outbox.ask(MailId{row->id.bytes()}, mail, call().ask_options(), then);
+      };
+      done = await<Answered<Seen<Mail>>>("mail a reseller", queue).map([](const auto&) {});
+    }
+    return done;
+  }
+
   // A scheduled run ends the restore only if it found that nothing was lost.
   Step<void> finish_restore() {
     const auto& found = status_.differences;
     const bool has_news = std::any_of(found.begin(), found.end(),
                                       [](const PaymentDifference& each) { return each.repaired; });
     if (!is_caught_up_ || (has_news && !may_recover_)) return {};
+    if (auto told = tell_resellers(); !told) return told;
     return tell_treasury(Treasury::FinishRestore{}).map([this] {
       status_.restore_pending = false;
     });

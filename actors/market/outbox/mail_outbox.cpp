@@ -112,6 +112,9 @@ MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
 
 void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
                      Callback<Seen<Mail>> done) const {
+  // A shop without mail keeps none, so the answer has no state.
+  if (std::holds_alternative<Mail::Queue>(command) && !queries_.runtime().options.attaches)
+    return done(Seen<Mail>{});
   // Until all nodes can list a failure, it is only logged.
   if (auto* finish = std::get_if<Mail::Finish>(&command); finish && !all_nodes_read_release_0_4())
     finish->error.reset();

@@ -238,7 +238,9 @@ bool has_left_unnamed(const Order::State& order, const Order::Payment& payment,
                       const TicketId& ticket) {
   if (&payment != order.captured_payment() || is_promised(payment, ticket)) return false;
   const TicketResale* resale = order.find_resale(ticket);
-  return resale ? !resale->by_payout : is_passed_on(order, ticket);
+  if (resale) return !resale->by_payout;
+  // Nothing is owed for a voided ticket, so a restore must not take a refund to be for it.
+  return is_passed_on(order, ticket) && !order.find_return(ticket)->void_reason;
 }
 
 bool would_overpay(const OrderChange& change) {
