@@ -2,10 +2,11 @@
 import unittest
 
 from guest import Guest, link_in
+from office_shop import OfficeShop
 from shared_shop import SharedShop, together
 
 
-class Gifts(SharedShop):
+class Gifts(OfficeShop):
     sends_mail = True
 
     def setUp(self):
@@ -17,6 +18,13 @@ class Gifts(SharedShop):
 
     def received_by(self, person):
         return {each["id"] for each in person.does("GET", "wallet/received")}
+
+    def test_the_mail_about_a_ticket_names_its_seat(self):
+        [ticket] = self.ann.book(self.seated_show()[0])
+        self.ben.does("POST", "gifts/accept", **self.give(self.ann, [ticket]))
+        self.seller.refund(ticket)
+        self.assertIn(f"Row {ticket['row']}, Seat {ticket['seat']}",
+                      self.only_mail(self.ben, "Ticket no longer valid").text)
 
     def test_several_tickets_go_to_an_address_without_an_account(self):
         tickets = [*self.ann.book(self.show, 2), self.ann.buy(self.seller.sell())]

@@ -7,6 +7,7 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/gifts.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
@@ -99,6 +100,12 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
     auto show = co_await show_summary(call, *show_id);
     if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
     if (show) facts.show = *std::move(show);
+  }
+  if (facts.show && names_a_ticket(request.kind)) {
+    const auto ticket = co_await task_of(call.market.tickets, &TicketService::get,
+                                         TicketId{about->bytes()}, call.deadline());
+    if (ticket && !ticket->state->seat.number.empty())
+      facts.seat = seat_text(ticket->state->seat, language);
   }
   if (request.kind == MailKind::message && facts.show &&
       request.quantity <= facts.show->messages.size())

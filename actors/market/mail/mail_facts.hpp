@@ -17,6 +17,7 @@ struct MailFacts {
   Overtaken overtaken = Overtaken::no;
   OrderNow order;
   std::optional<ShowMessage> message;  // unless a takedown has removed it
+  std::string seat = {};               // if the mail is about one ticket with a seat
 };
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,

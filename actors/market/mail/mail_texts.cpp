@@ -126,7 +126,8 @@ class Letter {
   }
   // It ends the mail, after the show's facts.
   [[nodiscard]] std::string link(const std::string& path) const {
-    return (details_.occasion ? '\n' + occasion_lines(*details_.occasion) : "") + url(path);
+    return (details_.occasion ? '\n' + occasion_lines(*details_.occasion) : "") +
+           (details_.seat.empty() ? "" : one_line(details_.seat) + '\n') + url(path);
   }
   [[nodiscard]] std::string show_page() const { return "/shows/" + details_.show_id; }
   [[nodiscard]] std::string own_page(const std::string& of_account) const {

@@ -49,6 +49,7 @@ struct MailDetails {
   std::string guest_page = {};  // the path of a guest's private link
   bool is_at_counter = false;   // the recipient has neither an order page nor a wallet
   std::string account = {};     // the address of MailRequest::to, for a mail that goes elsewhere
+  std::string seat = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -278,6 +278,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   MailDetails details{options_.public_url, language.amount(request.amount, options_.currency),
                       token_for(mail, recipient), !facts.tickets.empty()};
   details.language = language;
+  details.seat = facts.seat;
   details.account = recipient.email;
   details.is_at_counter = order_of_guest(request.to) && !recipient.guest && facts.show;
   details.guest_page = recipient.guest_page;

@@ -6,8 +6,6 @@
 
 namespace usher {
 
-namespace {
-
 std::string seat_text(const Ticket::Seat& seat, const Language& language) {
   std::string text = seat.section;
   const auto add = [&text](const std::string& part) { text += (text.empty() ? "" : ", ") + part; };
@@ -15,6 +13,8 @@ std::string seat_text(const Ticket::Seat& seat, const Language& language) {
   if (!seat.number.empty()) add(language.say("Seat {text}", {{"text", seat.number}}));
   return text.empty() ? language.say("General admission") : text;
 }
+
+namespace {
 
 PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
                        const Currency& currency, const Language& language) {

@@ -6,6 +6,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/language/language.hpp"
 #include "actors/market/mail/printing/ticket_pdf.hpp"
 #include "actors/market/market.hpp"
@@ -16,5 +17,7 @@ namespace usher {
 Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
                                                    std::variant<OrderId, TicketId> id,
                                                    Currency currency, Language language);
+
+[[nodiscard]] std::string seat_text(const Ticket::Seat& seat, const Language& language);
 
 }  // namespace usher

@@ -92,7 +92,7 @@ test('support corrects the address, the order joins an account, and both tickets
   const [guest, support, owner, friend] = [await arrive(), await arrive(), await arrive(), await arrive()];
   await buyTwo(guest, card_numbers.visa);
   const reference = ((await guest.page.getByText('Door reference').first().textContent()) ?? '').slice(-9);
-  await inbox.take(guest.email, /^Your tickets/);
+  const revoked = linkIn(await inbox.take(guest.email, /^Your tickets/));
 
   await support.goto('/operator');
   await support.page.getByLabel('Operator token').fill(operator_token);
@@ -111,6 +111,11 @@ test('support corrects the address, the order joins an account, and both tickets
   await owner.signUpByForm();
   await owner.goto(link);
   await owner.page.getByRole('button', { name: 'Resell' }).first().waitFor();
+  await owner.goto('/');
+  await owner.goto(revoked);
+  await owner.page.getByText('This link no longer works').waitFor();
+  await owner.page.reload();
+  await expectCodes(owner.page, 2);
   await owner.goto('/wallet');
   await owner.page.getByRole('button', { name: 'Give away' }).first().click();
   await owner.page.getByLabel('Also give').check();
@@ -127,6 +132,21 @@ test('support corrects the address, the order joins an account, and both tickets
   await inspect(friend.page, 'gift');
   await friend.page.getByRole('button', { name: 'Accept the gift' }).click();
   await expectCodes(friend.page, 2);
+});
+
+test('a bad link does not replace a good one, and signing in on request adds the order', async () => {
+  const [guest, account] = [await arrive(), await arrive()];
+  await account.signUpByForm();
+  await buyTwo(guest, card_numbers.visa);
+  const link = linkIn(await inbox.take(guest.email, /^Your tickets/));
+  await guest.goto('/');
+  await guest.goto(link.slice(0, -1));
+  await expectCodes(guest.page, 2);
+  await guest.page.getByRole('link', { name: 'Add it to my account' }).click();
+  await guest.page.getByLabel('E-mail').fill(account.email);
+  await guest.page.getByLabel('Password', { exact: true }).fill(password);
+  await guest.page.keyboard.press('Enter');
+  await guest.page.getByRole('button', { name: 'Resell' }).first().waitFor();
 });
 
 test('a link survives a restore, and the guest of a lost order is refunded and told', async () => {

@@ -7,9 +7,12 @@ export function useLinkToken(name: string, keep: (token: string) => void): boole
     const token = new URLSearchParams(window.location.hash.slice(1)).get(name);
     if (!token) return false;
     keep(token);
-    window.history.replaceState(window.history.state, '', window.location.pathname);
     return true;
   });
+  // React may discard a first render and repeat it, so the fragment stays until one is committed.
+  useEffect(() => {
+    if (isOpened) window.history.replaceState(window.history.state, '', window.location.pathname);
+  }, [isOpened]);
   // Another link to the same page changes only the fragment.
   useEffect(() => {
     const reload = (): unknown => window.location.hash.startsWith(`#${name}=`) && window.location.reload();

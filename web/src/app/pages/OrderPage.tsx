@@ -10,13 +10,18 @@ import { SignedIn } from './SignedIn';
 
 const OrderTickets = lazy(async () => ({ default: (await patiently(() => import('@/features/admission/Passes'))).OrderTickets }));
 
+const replaced: Record<string, string | undefined> = {};
+
 export function OrderPage({ id }: { id: string }) {
-  const isLinked = useLinkToken('guest', (token) => keepGuestToken(id, token));
+  const isLinked = useLinkToken('guest', (token) => {
+    if (token !== guestToken()) replaced[id] = guestToken();
+    keepGuestToken(id, token);
+  });
   const [isGuest, setGuest] = useState(() => guestToken() !== undefined);
   const order = <OrderView id={id} codes={({ version }, onLoaded) => <OrderTickets orderId={id} version={version} onLoaded={onLoaded} />} />;
   return isGuest ? (
     <Page title={t`Order`}>
-      <GuestOrder id={id} isLinked={isLinked} setGuest={setGuest}>
+      <GuestOrder id={id} isLinked={isLinked} kept={replaced[id]} setGuest={setGuest}>
         {order}
       </GuestOrder>
     </Page>

@@ -26,6 +26,9 @@ const kindNames = (): Record<string, string> => ({
   transfer_sent: t`Gift, to the giver`,
   transfer_received: t`Gift, to the recipient`,
   message: t`Message`,
+  voided: t`Tickets voided`,
+  ticket_voided: t`Tickets voided`,
+  order_claimed: t`Added to an account`,
 });
 
 const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);

@@ -13,16 +13,19 @@ import { wayIn } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
+import { readStored, writeStored } from '@/lib/storage';
 import { orderQuery } from './api';
 import { useSale } from './useSale';
 
+const wish_name = 'usher:claim';
 const GuestDetails = lazy(async () => ({ default: (await patiently(() => import('./GuestDetails'))).GuestDetails }));
 
-export function GuestOrder({ id, isLinked, setGuest, children }: { id: string; isLinked: boolean; setGuest: (isGuest: boolean) => void; children: ReactNode }): ReactNode {
+/** `kept` is the token that the browser had before a link replaced it. */
+export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: string; isLinked: boolean; kept?: string; setGuest: (isGuest: boolean) => void; children: ReactNode }): ReactNode {
   const client = useQueryClient();
   const user = useCurrentUser();
   const { data: order, error } = useQuery(orderQuery(id));
-  const [claims, setClaims] = useState(isLinked);
+  const [claims, setClaims] = useState(() => isLinked || readStored<string>('session', wish_name) === id);
   const isPaid = order?.status === 'complete';
   const claim = useQuery({
     queryKey: ['claim', id],
@@ -31,12 +34,15 @@ export function GuestOrder({ id, isLinked, setGuest, children }: { id: string; i
     gcTime: 0,
   });
   const hasAccount = claim.isSuccess || isRefusal(error, 'order_has_account', 401);
+  const isRevoked = !order && hasStatus(error, 401);
+  // A revoked link gives way to the token that it has replaced, or to the reader's account.
   useEffect(() => {
-    if (!hasAccount || !user) return;
-    keepGuestToken(id, undefined);
-    setGuest(false);
+    const earlier = isRevoked && !hasAccount && kept !== guestToken() ? kept : undefined;
+    if (!earlier && !(user && (hasAccount || (isRevoked && !isLinked)))) return;
+    keepGuestToken(id, earlier);
+    setGuest(earlier !== undefined);
     void client.resetQueries({ queryKey: keys.orders });
-  }, [hasAccount, user, id, client, setGuest]);
+  }, [hasAccount, isRevoked, isLinked, kept, user, id, client, setGuest]);
 
   if (hasStatus(error, 401)) {
     return (
@@ -50,7 +56,7 @@ export function GuestOrder({ id, isLinked, setGuest, children }: { id: string; i
     <>
       {order && (
         <Contact order={order}>
-          {isPaid && (user ? <Button look="quiet" onClick={() => setClaims(true)}>{t`Add it to my account`}</Button> : <ButtonLink look="quiet" to={wayIn()}>{t`Add it to my account`}</ButtonLink>)}
+          {isPaid && (user ? <Button look="quiet" onClick={() => setClaims(true)}>{t`Add it to my account`}</Button> : <ButtonLink look="quiet" to={wayIn()} onClick={() => writeStored('session', wish_name, id)}>{t`Add it to my account`}</ButtonLink>)}
         </Contact>
       )}
       <ErrorNotice error={claim.error} />
