@@ -6,8 +6,6 @@
 namespace usher::sim::shop {
 namespace {
 
-constexpr DurationMs shoppers_hold_ms = 2'500;
-
 template <class Map>
 const auto& any_key(Dice& dice, const Map& map) {
   return std::next(map.begin(), static_cast<std::ptrdiff_t>(dice.below(map.size())))->first;

@@ -6,6 +6,8 @@
 
 namespace usher::sim::shop {
 
+inline constexpr DurationMs shoppers_hold_ms = 2'500;
+
 inline constexpr std::size_t seller_count = 3;
 inline constexpr std::uint32_t seat_count = 24;
 
