@@ -37,7 +37,7 @@ bench() {  # [SCENARIO] [its arguments]
     need build bench
     need_cluster
     case $scenario in
-      headline | on_sale) need_peers ;&
+      headline | show_orders) need_peers ;&
       scale_out | expiry | footprint | check_in | show_totals | mail_backlog) targets=(--target usher usher-load) ;;
       season) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
