@@ -3,6 +3,7 @@
 #include <qrencode.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "actors/market/domain/colour.hpp"
 #include "actors/market/mail/printing/pdf_page.hpp"
@@ -14,22 +15,44 @@ namespace {
 constexpr double code_size = 230, label_width = 100, logo_size = 96, band_height = 14;
 constexpr double title_height_max = 100, fact_height_max = 40;
 
+// Some viewers smooth every image. With several pixels to a module, its edges stay sharp there.
+constexpr int module_pixels = 4;
+
+using Image = Owned<cairo_surface_t, cairo_surface_destroy>;
+
+// One bit for each pixel, which a PDF stores much faster than a rectangle for each module.
+Image mask_of(const QRcode& qr) {
+  static_assert(std::endian::native == std::endian::little, "the first pixel is the lowest bit");
+  constexpr int modules_per_byte = 8 / module_pixels, dark = (1 << module_pixels) - 1;
+  const int size = qr.width * module_pixels;
+  Image mask{cairo_image_surface_create(CAIRO_FORMAT_A1, size, size)};
+  unsigned char* line = cairo_image_surface_get_data(mask.get());
+  if (!line) return {};
+  for (int y = 0; y < size; ++y, line += cairo_image_surface_get_stride(mask.get()))
+    for (int x = 0; x < qr.width; ++x)
+      line[x / modules_per_byte] |=
+          static_cast<unsigned char>((qr.data[y / module_pixels * qr.width + x] & 1) * dark
+                                     << x % modules_per_byte * module_pixels);
+  cairo_surface_mark_dirty(mask.get());
+  return mask;
+}
+
 bool draw_code(cairo_t* page, const std::string& code) {
   const Owned<QRcode, QRcode_free> qr{
       QRcode_encodeString(code.c_str(), 0, QR_ECLEVEL_M, QR_MODE_8, /*casesensitive=*/1)};
-  if (!qr) return false;
+  const Image mask = qr ? mask_of(*qr) : nullptr;
+  if (!mask) return false;
+  const Owned<cairo_pattern_t, cairo_pattern_destroy> pattern{
+      cairo_pattern_create_for_surface(mask.get())};
+  cairo_pattern_set_filter(pattern.get(), CAIRO_FILTER_NEAREST);
+  const double scale = code_size / (qr->width * module_pixels);
   cairo_save(page);
   cairo_translate(page, (page_width - code_size) / 2, margin);
-  cairo_scale(page, code_size / qr->width, code_size / qr->width);
-  for (int y = 0; y < qr->width; ++y)
-    for (int x = 0; x < qr->width; ++x)
-      if (qr->data[y * qr->width + x] & 1) cairo_rectangle(page, x, y, 1, 1);
-  cairo_fill(page);  // as one path, which leaves no seams between modules
+  cairo_scale(page, scale, scale);
+  cairo_mask(page, pattern.get());
   cairo_restore(page);
   return true;
 }
-
-using Image = Owned<cairo_surface_t, cairo_surface_destroy>;
 
 // Null unless it is a PNG file.
 Image decoded(std::string_view png) {
