@@ -97,9 +97,9 @@ void RestoreTimes::note(const Order::State& order) {
 }
 
 bool RestoreTimes::has_undone_resale(const Order::State& order) const {
-  // An adopted payment has no token, and its order tells the reseller itself.
+  // The order of an adopted payment tells the reseller itself.
   const auto was_paid = [](const Order::Payment& each) {
-    return each.has_charge() && !each.token.empty();
+    return each.has_charge() && !each.is_adopted();
   };
   return order.resale && order.resale->by_payout && order.status == Order::Status::cancelled &&
          order.placed_at <= backup_at && order.ended_at > backup_at &&

@@ -66,10 +66,9 @@ OrderNow order_now(const Order::State& order) {
       if (!order.find_return(item.ticket)) ++now.valid;
     }
   }
-  // An adopted payment has no token. Its buyer got the tickets before a restore ended the order.
-  const auto is_adopted = [](const Order::Payment& each) { return each.token.empty(); };
+  // The buyer got the tickets before a restore ended the order.
   if (order.status == Order::Status::cancelled &&
-      std::any_of(order.payments.begin(), order.payments.end(), is_adopted))
+      std::ranges::any_of(order.payments, &Order::Payment::is_adopted))
     now.places = order.places();
   for (const TicketReturn& returned : order.returns)
     if (returned.void_reason) now.void_reason = *returned.void_reason;
@@ -84,7 +83,8 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   const auto about = OrderId::parse(request.about);  // all ids have one form
   if (!about) co_return facts;
   std::shared_ptr<const Order::State> order;
-  if (!names_a_ticket(request.kind) && !names_a_show(request.kind)) {
+  if (!names_a_ticket(request.kind) && !names_a_show(request.kind) &&
+      request.kind != MailKind::gift) {
     const auto read =
         co_await task_of(call.market.orders, &OrderService::get, *about, call.deadline());
     if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};

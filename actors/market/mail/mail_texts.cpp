@@ -23,7 +23,12 @@ class Letter {
 
   [[nodiscard]] MailText text() const;
 
-  [[nodiscard]] std::string delay_note() const {
+  [[nodiscard]] std::string preface() const {
+    if (details_.has_lost_account)
+      return line(
+                 "The shop has lost your account, with its tickets and listings. Please sign up "
+                 "again, or contact the shop.") +
+             '\n';
     if (details_.overtaken == Overtaken::no) return {};
     if (details_.overtaken == Overtaken::by_cancellation)
       return line(
@@ -330,8 +335,12 @@ MailText Letter::text() const {
                    "still be completed. Otherwise the ticket stays yours.") +
                   wallet_link()};
     case MailKind::resale_undone:
-      return {details_.overtaken == Overtaken::no ? say("Your ticket is back: {title}")
-                                                  : say("Resale undone: {title}"),
+      if (details_.overtaken != Overtaken::no)
+        return {say("Resale undone: {title}"),
+                line("The buyer of your ticket for \"{name}\" got their money back, so the resale "
+                     "is undone.\nYou do not keep the proceeds.") +
+                    wallet_link()};
+      return {say("Your ticket is back: {title}"),
               line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
                    "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
                    "may have changed.") +
@@ -396,7 +405,7 @@ MailText Letter::text() const {
 MailText mail_text(const MailRequest& request, const MailDetails& details) {
   const Letter letter{request, details};
   MailText text = letter.text();
-  text.body.insert(0, letter.delay_note());
+  text.body.insert(0, letter.preface());
   return text;
 }
 

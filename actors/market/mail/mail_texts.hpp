@@ -50,6 +50,7 @@ struct MailDetails {
   bool is_at_counter = false;   // the recipient has neither an order page nor a wallet
   std::string account = {};     // the address of MailRequest::to, for a mail that goes elsewhere
   std::string seat = {};
+  bool has_lost_account = false;  // by a restore
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -199,7 +199,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  auto recipient = co_await on_loop(recipient_of(call_, request));
+  const std::optional<OrderId> order = mail.state.order.as_optional();
+  auto recipient = co_await on_loop(recipient_of(call_, request, order));
   // A gift stands even if its giver's details have been erased.
   if (request.kind == MailKind::gift && !recipient && is(recipient.error(), Rejection::not_found))
     recipient = Recipient{};
@@ -217,7 +218,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   // The order may have been corrected or claimed between the two reads. The new codes must not go
   // to the old address.
   if (order_of_guest(request.to) && carries_tickets(request.kind)) {
-    const auto again = co_await on_loop(recipient_of(call_, request));
+    const auto again = co_await on_loop(recipient_of(call_, request, order));
     if (!again || again->email != recipient->email || again->guest != recipient->guest)
       co_return failed_with(Failure::unavailable);
   }
@@ -225,6 +226,9 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
     co_return finished(MailOutcome::obsolete);
   if (request.kind == MailKind::message && !facts->message)
     co_return finished(MailOutcome::obsolete);
+  if (email.empty() && recipient->is_lost)
+    co_return failed(MailOutcome::rejected,
+                     "A restore has lost the recipient, and Stripe has no address");
   if (email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
   if (email.empty())
     co_return failed(MailOutcome::rejected,
@@ -284,6 +288,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.guest_page = recipient.guest_page;
   details.organisation = recipient.organisation;
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
+  details.has_lost_account = recipient.is_lost && !order_of_guest(request.to);
   details.overtaken = facts.overtaken;
   details.order = facts.order;
   if (facts.show) {

@@ -6,35 +6,53 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "base/text.hpp"
 
 namespace usher {
 namespace recipients {
 namespace {
 
-bool tells_of_refund(MailKind kind) {
-  return kind == MailKind::payment_returned || kind == MailKind::refund ||
-         kind == MailKind::refund_returned;
-}
+using AddressRead = std::function<AdminResult<std::string>(GatewayAdmin&)>;
 
-// The gateway keeps the address with the charge, so the shop does not have to.
-Task<Recipient> buyer_of_lost_order(Invocation call, OrderId id) {
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  if (!order->state->is_lost) co_return rejected_as(Rejection::not_found);
+// The gateway keeps the addresses, so the shop does not have to.
+Task<Recipient> known_to_gateway(Invocation call, AddressRead read) {
   GatewayAdmin* admin = call.market.ledger.gateway().admin();
   if (!admin) co_return failed_with(Failure::unavailable);
-  const std::function<AdminResult<std::string>()> read =
-      [admin, charge = order->state->payments.front().detail] {
-        return admin->buyer_address(charge);
-      };
-  const auto address = co_await at_gateway<std::string>(call, GatewayEndpoint::reports, read);
+  const std::function<AdminResult<std::string>()> work = [admin, read] { return read(*admin); };
+  const auto address = co_await at_gateway<std::string>(call, GatewayEndpoint::reports, work);
   if (!address || !*address) co_return failed_with(Failure::unavailable);
-  const std::string& email = **address;
-  if (email.empty()) co_return rejected_as(Rejection::not_found);
-  co_return Recipient{email, {email}, {}};
+  Recipient lost{**address, {mailbox_name(**address)}, {}};
+  lost.is_lost = true;
+  co_return lost;
+}
+
+Task<Recipient> party_to_lost_order(Invocation call, OrderId id, UserId user) {
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  const Order::State& state = *order->state;
+  const bool is_buyer = user == state.buyer;
+  if (!state.is_lost || (!is_buyer && user != *state.payee()))
+    co_return rejected_as(Rejection::not_found);
+  const AddressRead read = [is_buyer, charge = state.payments.front().detail](GatewayAdmin& admin) {
+    return admin.origin_of_charge(charge).map([is_buyer](const PaymentOrigin& origin) {
+      return is_buyer ? origin.address : origin.payee_address;
+    });
+  };
+  co_return co_await known_to_gateway(call, read);
+}
+
+Task<Recipient> lost_payee(Invocation call, UserId user) {
+  const auto account = co_await task_of(call.market.payments, &PaymentService::payout_account, user,
+                                        call.deadline());
+  if (!account) co_return tl::unexpected{account.error()};
+  const AddressRead read = [id = account->id](GatewayAdmin& admin) {
+    return admin.address_of_account(id);
+  };
+  co_return co_await known_to_gateway(call, read);
 }
 
 bool goes_to_seller(MailKind kind) {
@@ -50,12 +68,13 @@ Answered<Recipient> invited(const Organisation::State& organisation, const std::
   return Recipient{invitation->email, {mailbox_name(invitation->email)}, {}};
 }
 
-Task<Recipient> account_for(Invocation call, MailRequest request) {
+Task<Recipient> account_for(Invocation call, MailRequest request, std::optional<OrderId> about) {
   const auto found =
       co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
-  const auto about = OrderId::parse(request.about);
-  if (!found && is(found.error(), Rejection::not_found) && about && tells_of_refund(request.kind))
-    co_return co_await buyer_of_lost_order(call, *about);
+  if (!found && is(found.error(), Rejection::not_found)) {
+    if (about) co_return co_await party_to_lost_order(call, *about, request.to);
+    if (request.kind == MailKind::payout_reversed) co_return co_await lost_payee(call, request.to);
+  }
   if (!found) co_return tl::unexpected{found.error()};
   const Account::State& account = found->state;
   if (!account.closed) co_return Recipient{account.email, address_of(*found), account};
@@ -65,14 +84,14 @@ Task<Recipient> account_for(Invocation call, MailRequest request) {
 }
 
 // A guest's order may have joined an account while the mail waited.
-Task<Recipient> user_for(Invocation call, MailRequest request) {
+Task<Recipient> user_for(Invocation call, MailRequest request, std::optional<OrderId> about) {
   const auto id = order_of_guest(request.to);
-  if (!id) co_return co_await account_for(call, request);
+  if (!id) co_return co_await account_for(call, request, about);
   const auto order = co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
-  if (order->state->is_lost) co_return co_await buyer_of_lost_order(call, *id);
+  if (order->state->is_lost) co_return co_await party_to_lost_order(call, *id, request.to);
   request.to = order->state->buyer;
-  if (!order_of_guest(request.to)) co_return co_await account_for(call, request);
+  if (!order_of_guest(request.to)) co_return co_await account_for(call, request, about);
   const std::string email = order->state->contact.value_or(Contact{}).email;
   if (email.empty()) co_return rejected_as(Rejection::not_found);
   Recipient guest{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
@@ -89,7 +108,7 @@ Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::St
   for (const Organisation::Member& member : organisation.members) {
     if (member.role != MemberRole::owner) continue;
     request.to = member.user;
-    auto owner = co_await user_for(call, request);
+    auto owner = co_await user_for(call, request, std::nullopt);
     if (owner) owner->organisation = organisation.seller.text;
     if (owner || !is(owner.error(), Rejection::not_found)) co_return owner;
   }
@@ -99,22 +118,41 @@ Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::St
 }  // namespace
 }  // namespace recipients
 
-Task<Recipient> recipient_of(Invocation call, MailRequest request) {
+Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional<OrderId> order) {
   if (!recipients::goes_to_seller(request.kind))
-    co_return co_await recipients::user_for(call, std::move(request));
+    co_return co_await recipients::user_for(call, std::move(request), order);
   const auto seller = co_await task_of(call.market.organisations, &OrganisationService::get,
                                        request.to, call.deadline());
   if (!seller && !is(seller.error(), Rejection::not_found))
     co_return tl::unexpected{seller.error()};
   auto finding = seller && !seller->state->is_personal
                      ? recipients::owner_for(call, request, *seller->state)
-                     : recipients::user_for(call, request);
+                     : recipients::user_for(call, request, order);
   auto owner = co_await finding;
   if (request.kind != MailKind::invitation) co_return owner;
   if (!seller) co_return rejected_as(Rejection::not_found);
   auto invited = recipients::invited(*seller->state, request.about);
   if (invited && owner) invited->account.language = owner->account.language;
   co_return invited;
+}
+
+Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall intent) {
+  std::string& buyer = intent.buyer_address.emplace();
+  const auto sale = co_await read_sale(call.market, intent.order, call.deadline());
+  if (!order_of_guest(intent.buyer)) {
+    const auto account =
+        co_await task_of(call.market.accounts, &AccountService::account_of, intent.buyer);
+    if (account) buyer = account->state.email;
+  } else if (sale) {
+    buyer = sale->order.state->contact.value_or(Contact{}).email;
+  }
+  if (!sale) co_return intent;
+  // Without payouts, a payment does not record its seller when it starts.
+  intent.payment.books->payee = sale->seller;
+  const MailRequest loss{MailKind::sale_lost, sale->seller};
+  const auto payee = co_await recipient_of(call, loss, std::nullopt);
+  if (payee) intent.payee_address = payee->email;
+  co_return intent;
 }
 
 }  // namespace usher

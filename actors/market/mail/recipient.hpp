@@ -7,6 +7,7 @@
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/domain/sales/contact.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -18,13 +19,19 @@ struct Recipient {
   std::string organisation = {};  // its id, if the recipient gets the mail as its owner
   std::optional<OnlineGuest> guest = {};
   std::string guest_page = {};  // the path of a guest's private link
+  bool is_lost = false;         // by a restore; `email` is what the gateway has, and may be empty
 
   [[nodiscard]] std::string language() const {
     return guest ? guest->language : account.language.value_or("");
   }
 };
 
-// Rejected as not_found if nobody is to get the mail any more.
-Task<Recipient> recipient_of(Invocation call, MailRequest request);
+// Rejected as not_found if nobody is to get the mail any more. `order` has caused the mail.
+Task<Recipient> recipient_of(Invocation call, MailRequest request,
+                             std::optional<OrderId> order = {});
+
+// Adds what the gateway must keep, so that both parties can be mailed after a restore. What cannot
+// be read stays empty, and the payment goes on.
+Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall intent);
 
 }  // namespace usher

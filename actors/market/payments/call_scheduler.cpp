@@ -69,7 +69,7 @@ class CallScheduler {
 
   static caf::behavior make(Self* self, const Runtime* runtime, const MarketOptions* options,
                             MarketGauges* gauges, PaymentGateway* gateway, GatewayPacer* pacer,
-                            FindAddress find_address) {
+                            AddAddresses add_addresses) {
     auto& here = self->state;
     here.self_ = self;
     here.runtime_ = runtime;
@@ -77,7 +77,7 @@ class CallScheduler {
     here.gauges_ = gauges;
     here.gateway_ = gateway;
     here.pacer_ = pacer;
-    here.find_address_ = std::move(find_address);
+    here.add_addresses_ = std::move(add_addresses);
     needs_a_restart(self, *runtime, "the gateway call scheduler");
     here.workers_ = spawn_worker_pool(self->system(), *options, *gauges,
                                       {.name = "gateway call workers",
@@ -159,7 +159,7 @@ class CallScheduler {
     start_calls();
   }
 
-  // The gateway keeps it, so that a buyer whose account a restore has lost can still be mailed.
+  // The gateway keeps it, so that anyone whose account a restore has lost can still be mailed.
   static bool lacks_address(const Order::GatewayCall& call) {
     const PaymentMode mode = call.payment.terms.mode;
     return call.endpoint == GatewayEndpoint::create_intent && !call.buyer_address &&
@@ -167,11 +167,9 @@ class CallScheduler {
   }
 
   void add_address(Order::GatewayCall call, const Trace& trace) const {
-    const UserId buyer = call.buyer;
-    find_address_(buyer, [scheduler = caf::actor{self_}, call = std::move(call),
-                          trace](std::string address) mutable {
-      call.buyer_address = std::move(address);
-      caf::anon_send(scheduler, AskGateway{call.order, call, trace});
+    add_addresses_(std::move(call), [scheduler = caf::actor{self_},
+                                     trace](const Answered<Order::GatewayCall>& whole) {
+      if (whole) caf::anon_send(scheduler, AskGateway{whole->order, *whole, trace});
     });
   }
 
@@ -348,7 +346,7 @@ class CallScheduler {
   MarketGauges* gauges_ = nullptr;
   PaymentGateway* gateway_ = nullptr;
   GatewayPacer* pacer_ = nullptr;
-  FindAddress find_address_;
+  AddAddresses add_addresses_;
   caf::actor workers_;
   std::array<Queue, 2 * gateway_endpoint_count> queues_;
   std::array<std::uint64_t, 2 * gateway_endpoint_count> last_turns_{};
@@ -369,9 +367,9 @@ class CallScheduler {
 caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
                                 const MarketOptions& options, MarketGauges& gauges,
                                 PaymentGateway& gateway, GatewayPacer& pacer,
-                                FindAddress find_address) {
+                                AddAddresses add_addresses) {
   return system.spawn(CallScheduler::make, &runtime, &options, &gauges, &gateway, &pacer,
-                      std::move(find_address));
+                      std::move(add_addresses));
 }
 
 }  // namespace usher

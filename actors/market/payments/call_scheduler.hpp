@@ -35,14 +35,14 @@ struct PacedWork {
   PaymentId payment = {};
 };
 
-// Answers with the user's address, or with an empty text if it cannot be read. Must not block.
-using FindAddress = std::function<void(const UserId&, std::function<void(std::string)>)>;
+// Answers with the call and as many of its addresses as it could read. Must not block.
+using AddAddresses = std::function<void(Order::GatewayCall, Callback<Order::GatewayCall>)>;
 
 // Takes AskGateway with a GatewayCall, PacedWork, and Stop.
 caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
                                 const MarketOptions& options, MarketGauges& gauges,
                                 PaymentGateway& gateway, GatewayPacer& pacer,
-                                FindAddress find_address);
+                                AddAddresses add_addresses);
 
 }  // namespace usher
 

@@ -39,6 +39,7 @@ struct PaymentOrigin {
   Money other_refunds = {};                     // of a charge: see RefundsReport
   std::vector<std::uint64_t> other_lines = {};  // likewise
   std::optional<TicketId> resold = {};          // by the payee
+  std::string payee_address = {};
 };
 
 // A transfer that create_transfer made.
@@ -156,10 +157,13 @@ class GatewayAdmin {
     return tl::unexpected{
         AdminFailure{"this gateway has no intents", AdminFailure::Kind::rejected}};
   }
-  // PaymentOrigin::address of a charge.
-  [[nodiscard]] virtual AdminResult<std::string> buyer_address(const std::string& /*charge*/) {
-    return tl::unexpected{
-        AdminFailure{"this gateway keeps no addresses", AdminFailure::Kind::rejected}};
+  // These two find the address of someone whose account a restore has lost. It may be empty.
+  [[nodiscard]] virtual AdminResult<PaymentOrigin> origin_of_charge(const std::string& /*charge*/) {
+    return PaymentOrigin{};
+  }
+  [[nodiscard]] virtual AdminResult<std::string> address_of_account(
+      const std::string& /*account*/) {
+    return std::string{};
   }
   // The number of malformed replies to these calls so far. Does not block.
   [[nodiscard]] virtual std::uint64_t anomalies() const { return 0; }

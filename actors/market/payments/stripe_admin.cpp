@@ -234,10 +234,16 @@ class StripeAdmin final : public GatewayAdmin {
     return id_in(Exchange{client_.post(path, {}, {})});
   }
 
-  AdminResult<std::string> buyer_address(const std::string& charge) override {
+  AdminResult<PaymentOrigin> origin_of_charge(const std::string& charge) override {
     const Exchange reply{client_.get("/v1/charges/" + percent_encoded(charge))};
     if (!reply.succeeded() || id_at(reply.body, "id") != charge) return failure_of(reply);
-    return read_origin(reply.body, client_.currency()).address;
+    return read_origin(reply.body, client_.currency());
+  }
+
+  AdminResult<std::string> address_of_account(const std::string& account) override {
+    const Exchange reply{client_.get("/v2/core/accounts/" + percent_encoded(account))};
+    if (!reply.succeeded() || id_at(reply.body, "id") != account) return failure_of(reply);
+    return std::string{text_at(reply.body, "contact_email")};
   }
 
  private:

@@ -61,6 +61,8 @@ void add_origin(Form& form, const Order::GatewayCall& call) {
   if (call.buyer_address && !call.buyer_address->empty())
     form.emplace_back("metadata[buyer_email]", metadata_value(*call.buyer_address));
   if (!books.payee.text.empty()) form.emplace_back("metadata[payee]", books.payee.text);
+  if (!call.payee_address.empty())
+    form.emplace_back("metadata[payee_email]", metadata_value(call.payee_address));
   if (call.resold) form.emplace_back("metadata[resold]", call.resold->hex());
   if (!books.hold) return;
   // The charge itself shows the fee of a payment that is not held.
@@ -81,6 +83,7 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   origin.title = words(metadata_at(object, "ticket"), "your tickets");
   origin.intent = id_at(object, "payment_intent");
   origin.books.payee = metadata_user(object, "payee");
+  origin.payee_address = metadata_at(object, "payee_email");
   origin.destination = id_at(at_path(object, {"transfer_data"}), "destination");
   origin.fee = parse_amount(object, "charge", "application_fee_amount", currency).value_or(Money{});
   if (const auto delay_ms = metadata_number(metadata_at(object, "hold_ms"))) {

@@ -18,6 +18,7 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/mail/recipient.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
@@ -94,7 +95,7 @@ struct Node::Impl {
                   }},
              hosting_of<TicketShop>()),
         scheduler(spawn_call_scheduler(system, node.runtime(), options, gauges, parts.gateway,
-                                       pacer, std::bind_front(&Impl::find_address, this))),
+                                       pacer, std::bind_front(&Impl::add_addresses, this))),
         gateway(spawn_gateway_actor(system, node.runtime(), options, gauges, parts.gateway,
                                     parts.log, &pacer, scheduler)),
         password_workers(spawn_worker_pool(system, options, gauges,
@@ -144,16 +145,8 @@ struct Node::Impl {
     if (const auto& forwarding = node.runtime().forwarding) forwarding->tell_others(news);
   }
 
-  void find_address(const UserId& user, std::function<void(std::string)> done) {
-    if (const auto id = order_of_guest(user))
-      return orders.get(
-          *id, background_call().deadline(),
-          [done = std::move(done)](const Answered<Seen<Order>>& order) {
-            done(order ? order->state->contact.value_or(Contact{}).email : std::string{});
-          });
-    accounts->account_of(user, [done = std::move(done)](const Answered<AccountRow>& account) {
-      done(account ? account->state.email : std::string{});
-    });
+  void add_addresses(Order::GatewayCall call, Callback<Order::GatewayCall> done) {
+    with_addresses(background_call(), std::move(call))(std::move(done));
   }
 
   // A reminder repeats each of these if it fails.

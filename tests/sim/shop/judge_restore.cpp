@@ -110,10 +110,11 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
     const bool is_told = losses == 1 || count(MailKind::refund, payer, id.hex()) > 0;
     shop.expect(losses <= 1 && (is_told || !unreturned.contains(*sale.payment)), "mail",
                 "there is not one mail to the buyer" + story);
-    if (!sale.earlier && shop.books.mode != PayoutMode::off)
+    const bool pays_reseller = sale.earlier && shop.books.mode != PayoutMode::off;
+    if (!pays_reseller)
       shop.expect(count(MailKind::sale_lost, sale.payee, id.hex()) == losses, "mail",
                   "there is not one mail to the seller" + story);
-    if (sale.earlier && shop.books.mode != PayoutMode::off)
+    else
       shop.expect(
           count(MailKind::resale_undone, sale.reseller, sale.lines.front().ticket.hex()) > 0,
           "mail", "there is no mail to the reseller" + story);

@@ -26,7 +26,7 @@ async function openInbox() {
   return { inbox, mail: Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings };
 }
 
-const addressOf = async ({ caller }: Parties['first']) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
+const addressOf = async ({ caller }: Pick<Parties['first'], 'caller'>) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
 
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
   test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {
@@ -440,6 +440,36 @@ test('a buyer whose account is lost also hears of a returned refund, and of its 
   expect((await inbox.take(address, /^Your refund is delayed/)).text).toContain('still owed');
   await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank' });
   expect((await inbox.take(address, /^Refund/)).text).toContain('in another way');
+});
+
+test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller whose accounts are lost hear of their sales', async (mode) => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
+  const restore = await shop.backUp();
+  const { first, seller, buy, resell, release, afterPayouts } = await Parties.gather(shop);
+  const [resellerAddress, sellerAddress] = [await addressOf(first), await addressOf(seller)];
+  await resell(await buy(first));
+  await release();
+  await expect.poll(afterPayouts).toEqual([-4300, -6000, 9500, 800]);
+  await restore();
+  await recover(shop);
+  await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
+  expect((await inbox.take(sellerAddress, /^Sale undone/)).text).toContain('lost your account');
+  expect((await inbox.take(resellerAddress, /^Resale undone/)).text).not.toContain('yours again');
+  if (mode === 'held') for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
+});
+
+test('without payouts a seller hears of a lost sale, and mail to someone without an address is listed as failed', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const restore = await shop.backUp();
+  const { seller, intent } = await Purchase.paid(shop);
+  const address = await addressOf({ caller: seller });
+  delete find(shop.stripe.ledger.charges, intent.latest_charge).metadata.buyer_email;
+  await restore();
+  await recover(shop);
+  expect((await inbox.take(address, /^Sale undone: Concert/)).text).toContain('20');
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail/failed')).toMatchObject([{ kind: 'payment_returned' }]);
 });
 
 test('a show is cancelled again after a restore, although its first cancellation had less to refund', async () => {

@@ -50,7 +50,7 @@ function accountView(ledger: Ledger, account: Account, include: string[] = []): 
     applied: true,
     capabilities: { stripe_balance: { stripe_transfers: { status: account.active ? 'active' : 'restricted', status_details: [] } } },
   };
-  return { id: account.id, object: 'v2.core.account', livemode: ledger.livemode, configuration: include.includes('configuration.recipient') ? { recipient } : null };
+  return { id: account.id, object: 'v2.core.account', contact_email: account.email, livemode: ledger.livemode, configuration: include.includes('configuration.recipient') ? { recipient } : null };
 }
 
 function createAccount(ledger: Ledger, params: Stripe.V2.Core.AccountCreateParams): object {
@@ -61,7 +61,7 @@ function createAccount(ledger: Ledger, params: Stripe.V2.Core.AccountCreateParam
     const message = 'The stripe_transfers capability needs card_payments.';
     throw new ApiFailure(400, { type: 'invalid_request_error', code: 'capability_not_available_without_other_capability', message });
   }
-  return accountView(ledger, ledger.createAccount(), params.include);
+  return accountView(ledger, ledger.createAccount(params.contact_email), params.include);
 }
 
 function createAccountLink(ledger: Ledger, { account, use_case }: Stripe.V2.Core.AccountLinkCreateParams): object {

@@ -12,6 +12,7 @@ const answer_time_s = 7 * 86_400;
 
 export interface Account {
   id: string;
+  email: string | undefined;
   active: boolean;
   /** What a reversal can take back. */
   balance: number;
@@ -219,8 +220,8 @@ export class Ledger {
 
   // ---- Connect
 
-  createAccount(): Account {
-    const account = { id: newId('acct'), active: false, balance: 0, paidOut: 0 };
+  createAccount(email?: string): Account {
+    const account = { id: newId('acct'), email, active: false, balance: 0, paidOut: 0 };
     this.accounts.set(account.id, account);
     return account;
   }

@@ -570,6 +570,8 @@ struct Order {
     [[nodiscard]] bool has_dispute_in(Dispute::Status wanted) const;
     // Then `detail` is the gateway's name of it, which is nobody's words.
     [[nodiscard]] bool has_charge() const;
+    // Reconciliation has taken it over from the gateway, after a restore had lost it.
+    [[nodiscard]] bool is_adopted() const { return token.empty(); }
     // Whether it is one that the order's reminder of this name is about.
     [[nodiscard]] bool is_in_doubt(ReminderName kind) const;
   };
@@ -676,8 +678,9 @@ struct Order {
     OrderId order = {};          // set by the host
     RefundPurpose purpose = {};  // of create_refund
     UserId buyer = {};           // of create_intent
-    // Of create_intent. No order stores it: the scheduler reads it from the buyer's account.
+    // Of create_intent. No order stores these: the scheduler reads them from the accounts.
     std::optional<std::string> buyer_address = {};
+    std::string payee_address = {};
     std::optional<TicketId> resold = {};  // of create_intent, if the payee is its reseller
     bool operator==(const GatewayCall&) const = default;
   };
