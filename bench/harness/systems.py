@@ -127,6 +127,10 @@ class Usher(System):
         server = self.add(Process(command, folder / "usher.log", self.context.env()))
         server.wait_for_http(self.port, "/readyz")
 
+    def verify(self, folder: Path) -> None:
+        """Checks the journal and the books. The node must be stopped."""
+        run_once([str(self.program), "verify", str(folder / "data")])
+
 
 def start_postgres(system: System, folder: Path) -> dict[str, str]:
     """Starts PostgreSQL on the folder, creating the database first; answers the client's env."""

@@ -27,7 +27,6 @@ const refusals = {
   complete: () => new Problem(400, { message: 'Order is already complete' }),
   being_paid: () => new Problem(400, { message: 'Order is being paid' }),
   declined: () => new Problem(402, { message: 'Payment declined' }),
-  sold_out: () => new Problem(409, { message: 'Sold out', code: 'sold_out' }),
   stale: () => new Problem(412, { message: 'The version has changed' }),
 };
 
@@ -105,13 +104,8 @@ function createApp(store, userOf) {
   });
 
   app.post('/api/orders', signedIn, async (request, response) => {
-    const expiresAt = new Date(Date.now() + orderLifetimeMs);
-    const { showId, items } = request.body;
-    if (showId) {
-      const order = await store.holdSeats(showId, items[0], request.user.id, expiresAt);
-      return answer(response, 201, orThrow(order));
-    }
     const ticketId = idField(request.body, 'ticketId', 'TicketId must be provided');
+    const expiresAt = new Date(Date.now() + orderLifetimeMs);
     answer(response, 201, orThrow(await store.reserve(ticketId, request.user.id, expiresAt)));
   });
   app.get('/api/orders/:id', signedIn, async (request, response) => {

@@ -129,7 +129,7 @@ class PostgresStore {
 
   async cancel(id, userId) {
     const { rowCount } = await this.run('cancel', [id, userId]);
-    if (rowCount > 0) return {};
+    if (rowCount === 1) return {};
     const order = await this.order(id, userId);
     if (order.refused || order.status === 'cancelled') return order;
     return { refused: order.status === 'complete' ? 'complete' : 'being_paid' };
@@ -159,12 +159,10 @@ class PostgresStore {
 }
 
 // PGHOST, PGPORT, PGUSER and PGDATABASE come from the environment, as with every client.
-async function openPool() {
+async function openPostgresStore() {
   const pool = new Pool({ max: Number(process.env.PG_POOL) || 16 });
   await pool.query('SELECT 1');
-  return pool;
+  return new PostgresStore(pool);
 }
 
-const openPostgresStore = async () => new PostgresStore(await openPool());
-
-module.exports = { PostgresStore, openPool, openPostgresStore };
+module.exports = { openPostgresStore };

@@ -31,19 +31,3 @@ CREATE TABLE payments (
   order_id text COLLATE "C" NOT NULL UNIQUE,  -- at most one payment an order
   charge_id text NOT NULL
 );
-
--- Seats of shows, best first. An order for seats has the show's id in ticket_id.
-CREATE TABLE seats (
-  show_id text COLLATE "C",
-  rank integer,
-  category text COLLATE "C" NOT NULL,
-  section text NOT NULL,
-  seat_row text NOT NULL,
-  seat text NOT NULL,
-  price_cents integer NOT NULL,
-  order_id text COLLATE "C",
-  PRIMARY KEY (show_id, rank)
-);
-
-CREATE INDEX seats_free ON seats (show_id, category, rank) WHERE order_id IS NULL;
-CREATE INDEX seats_of_order ON seats (order_id) WHERE order_id IS NOT NULL;

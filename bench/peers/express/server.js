@@ -1,6 +1,6 @@
 'use strict';
 // The course's stack as one service: Express in one process per core (node:cluster), over the store
-// that STORE names: "postgres", "shows" or "redis". Settings come from the environment.
+// that STORE names: "postgres" or "redis". Settings come from the environment.
 const cluster = require('node:cluster');
 const os = require('node:os');
 
@@ -9,7 +9,6 @@ const { createSessions } = require('./session');
 
 const stores = {
   postgres: () => require('./postgres_store').openPostgresStore(),
-  shows: () => require('./show_store').openShowStore(),
   redis: () => require('./redis_store').openRedisStore(),
 };
 const expiryPauseMs = 1000;
@@ -19,7 +18,7 @@ function fail(message) {
   process.exit(2);
 }
 
-const openStore = stores[process.env.STORE] || fail('STORE must be postgres, shows or redis');
+const openStore = stores[process.env.STORE] || fail('STORE must be postgres or redis');
 const port = Number(process.env.PORT) || fail('PORT must be set');
 const key = process.env.JWT_KEY || fail('JWT_KEY must be set');
 const workers = Number(process.env.WORKERS) || os.availableParallelism();

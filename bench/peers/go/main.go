@@ -11,10 +11,18 @@ import (
 	"time"
 )
 
+// must ends the program if a step of its startup fails.
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
 func openStore(name string) (store, error) {
 	switch name {
 	case "postgres":
-		return openPostgres()
+		return openPostgres(), nil
 	case "redis":
 		return openRedis(os.Getenv("REDIS_SOCKET")), nil
 	}
@@ -25,11 +33,8 @@ func main() {
 	if os.Getenv("PORT") == "" || os.Getenv("JWT_KEY") == "" {
 		log.Fatal("PORT and JWT_KEY must be set")
 	}
-	debug.SetGCPercent(800) // the live heap is only a few megabytes
-	data, err := openStore(os.Getenv("STORE"))
-	if err != nil {
-		log.Fatal(err)
-	}
+	debug.SetGCPercent(800) // The live heap is small.
+	data := must(openStore(os.Getenv("STORE")))
 	go func() {
 		for now := range time.Tick(time.Second) {
 			if err := data.expire(now); err != nil {
@@ -38,12 +43,8 @@ func main() {
 		}
 	}()
 	server := http.Server{
-		Addr: "127.0.0.1:" + os.Getenv("PORT"),
-		Handler: &shop{
-			store:    data,
-			sessions: &sessions{key: []byte(os.Getenv("JWT_KEY")), store: data},
-			log:      newAccessLog(os.Stdout),
-		},
+		Addr:              "127.0.0.1:" + os.Getenv("PORT"),
+		Handler:           newShop(data, os.Getenv("JWT_KEY")),
 		ReadHeaderTimeout: 10 * time.Second,
 		IdleTimeout:       75 * time.Second,
 	}

@@ -3,140 +3,170 @@ package main
 import (
 	"database/sql"
 	_ "embed"
+	"runtime"
+	"strconv"
+	"strings"
 	"time"
 
+	"./concurrent"
 	"github.com/lib/pq"
 )
 
 //go:embed schema.sql
 var schema string
 
+// In these statements, IS TRUE keeps the planner on the primary key.
 const (
-	postgresConnections = 32
-	selectTickets       = `SELECT id, title, price_cents::float8 / 100, user_id, version,
-		coalesce(order_id, '') FROM tickets `
+	ticketColumns = `id, title, price_cents::float8 / 100, user_id, version,
+		coalesce(order_id, ''), seq`
+	wantedIDs     = ` unnest($1::text[]) WITH ORDINALITY a(wanted, n) `
+	ordersOfUsers = ` unnest($1::text[], $2::text[]) WITH ORDINALITY a(wanted, buyer, n) `
+
+	sessionSQL = `SELECT n, session_version FROM` + wantedIDs + `JOIN accounts ON id = wanted`
+	ticketSQL  = `SELECT n, ` + ticketColumns + ` FROM` + wantedIDs + `JOIN tickets ON id = wanted`
+	forSaleSQL = `SELECT ` + ticketColumns + ` FROM tickets WHERE order_id IS NULL AND seq > $2 `
+	listSQL    = forSaleSQL + `ORDER BY seq LIMIT $1`
+	searchSQL  = forSaleSQL + `AND words @> $3 ORDER BY seq LIMIT $1`
+	createSQL  = `INSERT INTO tickets (id, title, price_cents, user_id, words)
+		SELECT id, title, cents, seller, string_to_array(words, ' ')
+		FROM unnest($1::text[], $2::text[], $3::int[], $4::text[], $5::text[])
+			a(id, title, cents, seller, words)`
+	startSQL = `UPDATE orders SET status = 'awaiting:payment', version = version + 1
+		FROM` + ordersOfUsers + `
+		WHERE id = wanted AND (user_id = buyer AND status = 'created' AND expires_at > now()) IS TRUE
+		RETURNING n, true`
+	completeSQL = `WITH paid AS (
+			UPDATE orders SET status = 'complete', version = version + 1
+			FROM unnest($1::text[], $2::text[], $3::text[])
+				WITH ORDINALITY a(wanted, payment, charge, n)
+			WHERE id = wanted AND (status = 'awaiting:payment') IS TRUE
+			RETURNING n, id, payment, charge, price_cents, seat_row, seats),
+		booked AS (
+			INSERT INTO payments (id, order_id, charge_id, cents)
+			SELECT payment, id, charge, price_cents FROM paid),
+		issued AS (
+			INSERT INTO seat_tickets (seat_row, seat, order_id)
+			SELECT seat_row, position(B'1' IN seats) + generate_series(0, bit_count(seats) - 1), id
+			FROM paid)
+		SELECT n, true FROM paid`
+
+	endOrders  = `WITH ended AS (UPDATE orders SET status = 'cancelled', version = version + 1 `
+	andRelease = ` RETURNING *),
+		relisted AS (
+			UPDATE tickets t SET order_id = NULL, version = t.version + 1
+			FROM ended WHERE t.id = ended.ticket_id AND t.order_id = ended.id),
+		freed AS (
+			UPDATE seat_rows SET free = free | seats
+			FROM (SELECT seat_row, bit_or(seats) AS seats, pg_advisory_xact_lock(hashtext(ticket_id))
+				FROM ended WHERE seat_row IS NOT NULL GROUP BY ticket_id, seat_row) returned
+			WHERE id = seat_row) `
+	cancelSQL = endOrders + `FROM` + ordersOfUsers + `
+		WHERE id = wanted AND (user_id = buyer AND status = 'created') IS TRUE` +
+		andRelease + `SELECT n, true FROM ended`
+	expireSQL = endOrders + `WHERE status = 'created' AND expires_at <= $1` + andRelease + `SELECT`
 )
 
-var statements = map[string]string{
-	"session": `SELECT coalesce((SELECT session_version FROM accounts WHERE id = $1), 0)`,
-	"ticket":  selectTickets + `WHERE id = $1`,
-	"list":    selectTickets + `WHERE order_id IS NULL ORDER BY seq LIMIT $1`,
-	"search":  selectTickets + `WHERE order_id IS NULL AND words @> $2 ORDER BY seq LIMIT $1`,
-	"create": `INSERT INTO tickets (id, title, price_cents, user_id, words)
-		VALUES ($1, $2, $3, $4, $5)`,
-	"reserve": `SELECT outcome, coalesce(held_title, ''), coalesce(cents, 0)::float8 / 100,
-		coalesce(held_version, 0) FROM reserve($1, $2, $3, $4, $5)`,
-	// IS TRUE keeps the planner on the primary key.
-	"start": `UPDATE orders SET status = 'awaiting:payment', version = version + 1
-		WHERE id = $1 AND (user_id = $2 AND status = 'created' AND expires_at > $3) IS TRUE`,
-	"complete": `WITH paid AS (
-			UPDATE orders SET status = 'complete', version = version + 1
-			WHERE id = $1 AND status = 'awaiting:payment' RETURNING id)
-		INSERT INTO payments (id, order_id, charge_id) SELECT $2, id, $3 FROM paid`,
-	"expire": `WITH ended AS (
-			UPDATE orders SET status = 'cancelled', version = version + 1
-			WHERE status = 'created' AND expires_at <= $1 RETURNING id, ticket_id)
-		UPDATE tickets t SET order_id = NULL, version = t.version + 1
-		FROM ended WHERE t.id = ended.ticket_id AND t.order_id = ended.id`,
+type reservation struct {
+	outcome, title string
+	cents, version int
 }
 
-// postgres runs each command as one prepared statement.
-type postgres map[string]*sql.Stmt
-
-func openPostgres() (store, error) {
-	db, err := sql.Open("postgres", "sslmode=disable enable_seqscan=off") // and PGHOST, PGPORT
-	if err != nil {
-		return nil, err
-	}
-	db.SetMaxOpenConns(postgresConnections)
-	db.SetMaxIdleConns(postgresConnections)
-	if _, err := db.Exec(schema); err != nil {
-		return nil, err
-	}
-	p := postgres{}
-	for name, text := range statements {
-		if p[name], err = db.Prepare(text); err != nil {
-			return nil, err
-		}
-	}
-	return p, nil
+type postgres struct {
+	*postgresShows
+	list, search, expiry                          *sql.Stmt
+	sessions                                      concurrent.Pipeline[tuple, int]
+	tickets                                       concurrent.Pipeline[tuple, ticket]
+	reservations                                  concurrent.Pipeline[tuple, reservation]
+	creations, starts, completions, cancellations concurrent.Pipeline[tuple, bool]
 }
 
-func (p postgres) sessionVersion(user string) (version int, err error) {
-	err = p["session"].QueryRow(user).Scan(&version)
-	return version, err
+func ticketFields(t *ticket) []any {
+	return []any{&t.ID, &t.Title, &t.Price, &t.UserID, &t.Version, &t.OrderID, &t.sequence}
 }
 
-func (p postgres) tickets(statement string, arguments ...any) ([]ticket, error) {
-	rows, err := p[statement].Query(arguments...)
-	if err != nil {
-		return nil, err
+func openPostgres() *postgres {
+	db := connect(2*runtime.NumCPU(), fixedPlans)
+	searches := connect(2*runtime.NumCPU(), "") // The best plan depends on how rare the words are.
+	must(db.Exec(schema))
+	return &postgres{
+		postgresShows: openPostgresShows(),
+		list:          must(db.Prepare(listSQL)),
+		search:        must(searches.Prepare(searchSQL)),
+		expiry:        must(db.Prepare(expireSQL)),
+		sessions:      batched(sessionSQL, oneField[int]),
+		tickets:       batched(ticketSQL, ticketFields),
+		creations:     batched(createSQL, oneField[bool]),
+		starts:        batched(startSQL, oneField[bool]),
+		completions:   batched(completeSQL, oneField[bool]),
+		cancellations: batched(cancelSQL, oneField[bool]),
+		reservations: batched(
+			`SELECT * FROM reserve($1, $2, $3, $4, `+strconv.Itoa(liveOrdersMax)+`)`,
+			func(r *reservation) []any { return []any{&r.outcome, &r.title, &r.cents, &r.version} }),
 	}
-	defer rows.Close()
-	found := []ticket{}
+}
+
+func decimal(number int64) string { return strconv.FormatInt(number, 10) }
+
+func (p *postgres) sessionVersion(user string) (int, error) { return p.sessions.Ask(tuple{user}) }
+
+func (p *postgres) ticket(id string) (ticket, error) {
+	t, err := p.tickets.Ask(tuple{id})
+	if err == nil && t.ID == "" {
+		err = refusals["not_found"]
+	}
+	return t, err
+}
+
+func (p *postgres) forSale(words []string, after int64, limit int) ([]ticket, error) {
+	statement, arguments := p.list, []any{limit, after}
+	if len(words) > 0 {
+		statement, arguments = p.search, append(arguments, pq.Array(words))
+	}
 	var t ticket
-	for rows.Next() {
-		err := rows.Scan(&t.ID, &t.Title, &t.Price, &t.UserID, &t.Version, &t.OrderID)
-		if err != nil {
-			return nil, err
-		}
+	found, fields := make([]ticket, 0, limit), ticketFields(&t)
+	err := eachRow(statement, func(rows *sql.Rows) error {
+		err := rows.Scan(fields...)
 		found = append(found, t)
-	}
-	return found, rows.Err()
+		return err
+	}, arguments...)
+	return found, err
 }
 
-func (p postgres) ticket(id string) (ticket, error) {
-	found, err := p.tickets("ticket", id)
-	if err != nil {
-		return ticket{}, err
-	}
-	if len(found) == 0 {
-		return ticket{}, refusals["not_found"]
-	}
-	return found[0], nil
-}
-
-func (p postgres) forSale(words []string, limit int) ([]ticket, error) {
-	if len(words) == 0 {
-		return p.tickets("list", limit)
-	}
-	return p.tickets("search", limit, pq.Array(words))
-}
-
-func (p postgres) create(t ticket, cents int64) error {
-	_, err := p["create"].Exec(t.ID, t.Title, cents, t.UserID, pq.Array(wordsOf(t.Title)))
+func (p *postgres) create(t ticket, cents int64) error {
+	words := strings.Join(wordsOf(t.Title), " ")
+	_, err := p.creations.Ask(tuple{t.ID, t.Title, decimal(cents), t.UserID, words})
 	return err
 }
 
-func (p postgres) reserve(o *order) error {
-	var outcome string
-	row := p["reserve"].QueryRow(o.Ticket.ID, o.ID, o.UserID, o.ExpiresAt, liveOrdersMax)
-	if err := row.Scan(&outcome, &o.Ticket.Title, &o.Ticket.Price, &o.Ticket.Version); err != nil {
-		return err
-	}
-	return refusals[outcome]
-}
-
-func (p postgres) advance(statement string, arguments ...any) error {
-	result, err := p[statement].Exec(arguments...)
+func (p *postgres) reserve(o *ticketOrder) error {
+	r, err := p.reservations.Ask(tuple{o.Ticket.ID, o.ID, o.UserID, decimal(o.ExpiresAt.UnixMilli())})
 	if err != nil {
 		return err
 	}
-	if rows, _ := result.RowsAffected(); rows == 0 {
-		return refusals["not_payable"]
+	o.Ticket.Title, o.Ticket.Price, o.Ticket.Version = r.title, float64(r.cents)/100, r.version
+	return refusals[r.outcome]
+}
+
+func advanced(hasChanged bool, err error) error {
+	if err == nil && !hasChanged {
+		return refusals["not_open"]
 	}
-	return nil
+	return err
 }
 
-func (p postgres) startPayment(order, user string, now time.Time) error {
-	return p.advance("start", order, user, now)
+func (p *postgres) startPayment(order, user string) error {
+	return advanced(p.starts.Ask(tuple{order, user}))
 }
 
-func (p postgres) completePayment(order, payment, charge string) error {
-	return p.advance("complete", order, payment, charge)
+func (p *postgres) completePayment(order, payment, charge string) error {
+	return advanced(p.completions.Ask(tuple{order, payment, charge}))
 }
 
-func (p postgres) expire(now time.Time) error {
-	_, err := p["expire"].Exec(now)
+func (p *postgres) cancel(order, user string) error {
+	return advanced(p.cancellations.Ask(tuple{order, user}))
+}
+
+func (p *postgres) expire(now time.Time) error {
+	_, err := p.expiry.Exec(now)
 	return err
 }

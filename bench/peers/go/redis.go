@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"./concurrent"
 	"github.com/gomodule/redigo/redis"
 )
 
@@ -19,22 +20,24 @@ var (
 		for word in ARGV[5]:gmatch('%S+') do redis.call('ZADD', 'w:' .. word, seq, id) end`)
 	// Walks the set of the rarest word.
 	listScript = redis.NewScript(0, `
-		local limit, set, size, found = tonumber(ARGV[1]), 'for_sale', math.huge, {}
-		for i = 2, #ARGV do
+		local limit, after, set, size, found = tonumber(ARGV[1]), ARGV[2], 'for_sale', math.huge, {}
+		for i = 3, #ARGV do
 			local count = redis.call('ZCARD', 'w:' .. ARGV[i])
 			if count < size then set, size = 'w:' .. ARGV[i], count end
 		end
-		for from = 0, math.huge, limit do
-			local ids = redis.call('ZRANGE', set, from, from + limit - 1)
+		while true do
+			local ids = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'LIMIT', '0', ARGV[1])
 			for _, id in ipairs(ids) do
 				local t = redis.call('HMGET', 't:' .. id,
-					'title', 'cents', 'user', 'version', 'order')
+					'title', 'cents', 'user', 'version', 'order', 'seq')
 				local matches = not t[5]
-				for i = 2, #ARGV do
-					matches = matches and redis.call('ZSCORE', 'w:' .. ARGV[i], id)
+				for i = 3, #ARGV do
+					local other = 'w:' .. ARGV[i]
+					matches = matches and (other == set or redis.call('ZSCORE', other, id))
 				end
-				if matches then t[6], found[#found + 1] = id, t end
+				if matches then t[7], found[#found + 1] = id, t end
 				if #found == limit then return found end
+				after = t[6]
 			end
 			if #ids < limit then return found end
 		end`)
@@ -56,13 +59,13 @@ var (
 	startScript = redis.NewScript(0, `
 		local o = redis.call('HMGET', 'o:' .. ARGV[1], 'user', 'status', 'expires')
 		if o[1] ~= ARGV[2] or o[2] ~= 'created' or tonumber(o[3]) <= tonumber(ARGV[3]) then
-			return 'not_payable'
+			return 'not_open'
 		end
 		redis.call('HSET', 'o:' .. ARGV[1], 'status', 'awaiting:payment', 'version', 1)
 		redis.call('ZREM', 'deadlines', ARGV[1])`)
 	completeScript = redis.NewScript(0, `
 		local o = redis.call('HMGET', 'o:' .. ARGV[1], 'user', 'status', 'ticket')
-		if o[2] ~= 'awaiting:payment' then return 'not_payable' end
+		if o[2] ~= 'awaiting:payment' then return 'not_open' end
 		redis.call('HSET', 'o:' .. ARGV[1], 'status', 'complete', 'version', 2,
 			'payment', ARGV[2], 'charge', ARGV[3])
 		redis.call('HINCRBY', 'live', o[1], -1)
@@ -81,28 +84,26 @@ var (
 		end`)
 )
 
-const redisConnections = 128
-
-type redisStore struct{ pool *redis.Pool }
+type redisStore struct {
+	pipeline concurrent.Pipeline[redisCommand, any]
+}
 
 func openRedis(socket string) store {
-	return redisStore{&redis.Pool{
-		MaxIdle: redisConnections, MaxActive: redisConnections, Wait: true,
-		Dial: func() (redis.Conn, error) { return redis.Dial("unix", socket) },
-	}}
+	return redisStore{redisPipeline(socket,
+		createScript, listScript, reserveScript, startScript, completeScript, expireScript)}
 }
 
 func (s redisStore) do(command string, arguments ...any) (any, error) {
-	connection := s.pool.Get()
-	defer connection.Close()
-	return connection.Do(command, arguments...)
+	reply, err := s.pipeline.Ask(redisCommand{command, arguments})
+	if failure, hasFailed := reply.(redis.Error); hasFailed {
+		return nil, failure
+	}
+	return reply, err
 }
 
 // A script that returns a string has refused the command.
 func (s redisStore) run(script *redis.Script, arguments ...any) (any, error) {
-	connection := s.pool.Get()
-	defer connection.Close()
-	reply, err := script.Do(connection, arguments...)
+	reply, err := s.do("EVALSHA", append([]any{script.Hash(), 0}, arguments...)...)
 	if name, refused := reply.([]byte); refused {
 		return nil, refusals[string(name)]
 	}
@@ -118,13 +119,15 @@ func (s redisStore) sessionVersion(user string) (int, error) {
 }
 
 func scanTicket(row []any) (t ticket, err error) {
-	_, err = redis.Scan(row, &t.Title, &t.Price, &t.UserID, &t.Version, &t.OrderID, &t.ID)
+	_, err = redis.Scan(row, &t.Title, &t.Price, &t.UserID, &t.Version, &t.OrderID,
+		&t.sequence, &t.ID)
 	t.Price /= 100
 	return t, err
 }
 
 func (s redisStore) ticket(id string) (ticket, error) {
-	row, err := redis.Values(s.do("HMGET", "t:"+id, "title", "cents", "user", "version", "order"))
+	row, err := redis.Values(
+		s.do("HMGET", "t:"+id, "title", "cents", "user", "version", "order", "seq"))
 	if err != nil {
 		return ticket{}, err
 	}
@@ -134,8 +137,8 @@ func (s redisStore) ticket(id string) (ticket, error) {
 	return scanTicket(append(row, id))
 }
 
-func (s redisStore) forSale(words []string, limit int) ([]ticket, error) {
-	rows, err := redis.Values(s.run(listScript, redis.Args{limit}.AddFlat(words)...))
+func (s redisStore) forSale(words []string, after int64, limit int) ([]ticket, error) {
+	rows, err := redis.Values(s.run(listScript, redis.Args{limit, after}.AddFlat(words)...))
 	found := make([]ticket, len(rows))
 	for i := 0; i < len(rows) && err == nil; i++ {
 		found[i], err = scanTicket(rows[i].([]any))
@@ -149,7 +152,7 @@ func (s redisStore) create(t ticket, cents int64) error {
 	return err
 }
 
-func (s redisStore) reserve(o *order) error {
+func (s redisStore) reserve(o *ticketOrder) error {
 	row, err := redis.Values(s.run(reserveScript, o.Ticket.ID, o.ID, o.UserID,
 		o.ExpiresAt.UnixMilli(), liveOrdersMax))
 	if err != nil {
@@ -160,8 +163,8 @@ func (s redisStore) reserve(o *order) error {
 	return err
 }
 
-func (s redisStore) startPayment(order, user string, now time.Time) error {
-	_, err := s.run(startScript, order, user, now.UnixMilli())
+func (s redisStore) startPayment(order, user string) error {
+	_, err := s.run(startScript, order, user, time.Now().UnixMilli())
 	return err
 }
 

@@ -5,27 +5,31 @@ import (
 	"errors"
 	"io"
 	"log"
-	"math"
 	"net/http"
+	"os"
+	"path"
 	"strconv"
-	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
+
+	"./concurrent"
 )
 
-const (
-	bodyBytesMax   = 256 << 10
-	titleLengthMax = 200
-	pageDefault    = 20
-	pageMax        = 200
-)
+const bodyBytesMax = 256 << 10
 
 type shop struct {
 	store    store
+	shows    showStore // It is nil if the store sells no shows.
+	pages    *concurrent.SharedReads[string, page]
 	sessions *sessions
 	log      *accessLog
 	streams  streams
+}
+
+func newShop(data store, jwtKey string) *shop {
+	s := &shop{store: data, sessions: newSessions(jwtKey, data), log: newAccessLog(os.Stdout)}
+	s.shows, _ = data.(showStore)
+	s.pages = concurrent.NewSharedReads(s.readPage)
+	return s
 }
 
 type requestBody struct {
@@ -34,6 +38,16 @@ type requestBody struct {
 	TicketID string  `json:"ticketId"`
 	OrderID  string  `json:"orderId"`
 	Token    string  `json:"token"`
+	ShowID   string  `json:"showId"`
+	Items    []item  `json:"items"`
+}
+
+type problem struct {
+	Message string `json:"message"`
+}
+
+type problems struct {
+	Errors []problem `json:"errors"`
 }
 
 func (s *shop) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -42,7 +56,9 @@ func (s *shop) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	start, status, route := time.Now(), http.StatusOK, s.get
-	if r.Method != http.MethodGet {
+	if r.Method == http.MethodDelete {
+		status, route = http.StatusNoContent, s.cancel
+	} else if r.Method != http.MethodGet {
 		status, route = http.StatusCreated, s.post
 	}
 	answer, err := route(r)
@@ -52,40 +68,71 @@ func (s *shop) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			log.Print(err)
 		}
 		status = refused.status
-		answer = map[string]any{"errors": []any{map[string]string{"message": refused.message}}}
+		answer = problems{[]problem{{refused.message}}}
 	}
-	body, _ := json.Marshal(answer)
+	respond(w, status, answer)
+	s.log.write(r, status, start)
+}
+
+func respond(w http.ResponseWriter, status int, answer any) {
+	var body []byte
+	switch answer := answer.(type) {
+	case nil:
+	case page:
+		if body = answer.body; answer.link != "" {
+			w.Header().Set("Link", answer.link)
+		}
+	default:
+		body, _ = json.Marshal(answer)
+	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
 	w.WriteHeader(status)
 	w.Write(body)
-	s.log.write(r, status, start)
 }
 
 func (s *shop) get(r *http.Request) (any, error) {
-	switch path := r.URL.Path; {
-	case strings.HasPrefix(path, "/api/tickets/"):
-		return s.store.ticket(strings.TrimPrefix(path, "/api/tickets/"))
-	case path == "/api/tickets":
-		query := r.URL.Query()
-		limit, err := strconv.Atoi(query.Get("limit"))
-		if !query.Has("limit") {
-			limit = pageDefault
-		} else if err != nil || limit < 1 || limit > pageMax {
-			return nil, refusal{400, "The limit must be from 1 to 200"}
+	switch folder, id := path.Split(r.URL.Path); {
+	case folder == "/api/tickets/" && isID(id):
+		return s.store.ticket(id)
+	case r.URL.Path == "/api/tickets":
+		return s.pages.Get(r.URL.RawQuery)
+	case folder == "/api/orders/" && isID(id) && s.shows != nil:
+		user, err := s.sessions.user(r)
+		if err != nil {
+			return nil, err
 		}
-		return s.store.forSale(wordsOf(query.Get("q")), limit)
-	case path == "/healthz":
+		return s.shows.showOrder(id, user)
+	case r.URL.Path == "/seat-plan" && s.shows != nil:
+		return s.shows.seatPlan()
+	case r.URL.Path == "/healthz":
 		return struct{}{}, nil
 	}
 	return nil, refusals["not_found"]
 }
 
-func (s *shop) post(r *http.Request) (any, error) {
+// writer returns the user of a request that changes something.
+func (s *shop) writer(r *http.Request) (string, error) {
 	if origin := r.Header.Get("Origin"); origin != "" && origin != "http://"+r.Host {
-		return nil, refusal{403, "Cross-origin request"}
+		return "", refusal{403, "Cross-origin request"}
 	}
-	user, err := s.sessions.user(r)
+	return s.sessions.user(r)
+}
+
+func (s *shop) cancel(r *http.Request) (any, error) {
+	user, err := s.writer(r)
+	if err != nil {
+		return nil, err
+	}
+	folder, id := path.Split(r.URL.Path)
+	if folder != "/api/orders/" || !isID(id) || s.shows == nil {
+		return nil, refusals["not_found"]
+	}
+	return nil, s.shows.cancel(id, user)
+}
+
+func (s *shop) post(r *http.Request) (any, error) {
+	user, err := s.writer(r)
 	if err != nil {
 		return nil, err
 	}
@@ -97,47 +144,12 @@ func (s *shop) post(r *http.Request) (any, error) {
 	case "POST /api/tickets":
 		return s.create(user, body)
 	case "POST /api/orders":
+		if body.ShowID != "" {
+			return s.hold(user, body)
+		}
 		return s.reserve(user, body)
 	case "POST /api/payments":
 		return s.pay(user, body)
 	}
 	return nil, refusals["not_found"]
-}
-
-func (s *shop) create(user string, body requestBody) (any, error) {
-	title, cents := strings.TrimSpace(body.Title), math.Round(body.Price*100)
-	if title == "" || utf8.RuneCountInString(title) > titleLengthMax ||
-		strings.IndexFunc(title, unicode.IsControl) >= 0 {
-		return nil, refusal{400, "Title is required"}
-	}
-	if cents < 1 || cents > math.MaxInt32 || math.Abs(body.Price*100-cents) > 1e-6 {
-		return nil, refusal{400, "Price must be greater than 0"}
-	}
-	t := ticket{ID: newID(), Title: title, Price: body.Price, UserID: user}
-	if err := s.store.create(t, int64(cents)); err != nil {
-		return nil, err
-	}
-	s.streams.publish("ticket:created", t)
-	return t, nil
-}
-
-func (s *shop) reserve(user string, body requestBody) (any, error) {
-	o := order{ID: newID(), UserID: user, Status: "created",
-		ExpiresAt: time.Now().Add(orderLifetime), Ticket: ticket{ID: body.TicketID}}
-	if err := s.store.reserve(&o); err != nil {
-		return nil, err
-	}
-	s.streams.publish("ticket:updated", o.Ticket)
-	return o, nil
-}
-
-func (s *shop) pay(user string, body requestBody) (any, error) {
-	if body.Token == "" {
-		return nil, refusal{400, "Token must be provided"}
-	}
-	if err := s.store.startPayment(body.OrderID, user, time.Now()); err != nil {
-		return nil, err
-	}
-	id, charge := newID(), "ch_"+body.OrderID // like Usher's sandbox, the gateway approves at once
-	return map[string]string{"id": id}, s.store.completePayment(body.OrderID, id, charge)
 }
