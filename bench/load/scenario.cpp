@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <thread>
 #include <utility>
 
@@ -90,29 +91,91 @@ class ReadOne final : public OneRequest {
   const OfferedTicket* ticket_ = nullptr;
 };
 
+std::string first_page_path(std::size_t limit) {
+  return std::string(tickets_path) + "?limit=" + std::to_string(limit);
+}
+
+bool is_page_of(std::size_t rows_expected, const Response& response) {
+  constexpr std::string_view id = "\"id\":";
+  std::size_t rows = 0;
+  for (std::size_t at = response.body.find(id); at != std::string_view::npos;
+       at = response.body.find(id, at + id.size()))
+    ++rows;
+  return response.status == ok && rows == rows_expected;
+}
+
 class ListSome final : public OneRequest {
  public:
   ListSome(const World& world, std::size_t index, std::size_t limit)
       : OneRequest(world, index, ok), rows_(std::min(limit, world.tickets.size())) {
-    write_request(request_, "GET", std::string(tickets_path) + "?limit=" + std::to_string(limit),
-                  {});
+    write_request(request_, "GET", first_page_path(limit), {});
   }
   bool next(std::string& out, std::size_t&) override {
     out = request_;
     return true;
   }
   Verdict answered(const Response& response) override {
-    constexpr std::string_view id = "\"id\":";
-    std::size_t rows = 0;
-    for (std::size_t at = response.body.find(id); at != std::string_view::npos;
-         at = response.body.find(id, at + id.size()))
-      ++rows;
-    return response.status == ok && rows == rows_ ? Verdict::finished : Verdict::wrong;
+    return is_page_of(rows_, response) ? Verdict::finished : Verdict::wrong;
   }
 
  private:
   const std::size_t rows_;
   std::string request_;
+};
+
+struct ListPage {
+  std::string path;
+  std::string first_id;
+};
+
+// Follows the Link headers from the first page, and keeps the full pages.
+class WalkList final : public OneRequest {
+ public:
+  WalkList(const World& world, std::size_t limit, std::vector<ListPage>& pages)
+      : OneRequest(world, 0, ok), limit_(limit), pages_(pages) {
+    path_ = first_page_path(limit);
+  }
+  bool next(std::string& out, std::size_t&) override {
+    if (path_.empty() || pages_.size() == world_.tickets.size() / limit_) return false;
+    write_request(out, "GET", path_, {});
+    return true;
+  }
+  Verdict answered(const Response& response) override {
+    const std::string path = std::exchange(path_, {});
+    if (!is_page_of(limit_, response)) return Verdict::wrong;
+    pages_.push_back({path, std::string(top_level_member(body_of(response).substr(1), "id"))});
+    const std::string_view link = header_of(response.head, "link");
+    if (!link.empty()) path_ = link.substr(1, link.find('>') - 1);
+    return Verdict::finished;
+  }
+
+ private:
+  const std::size_t limit_;
+  std::vector<ListPage>& pages_;
+};
+
+// All connections take the later pages in turn, so that simultaneous requests differ.
+class ListLater final : public OneRequest {
+ public:
+  ListLater(const World& world, std::size_t limit, const std::vector<ListPage>& pages,
+            std::atomic<std::size_t>& turn)
+      : OneRequest(world, 0, ok), limit_(limit), pages_(pages), turn_(turn) {}
+  bool next(std::string& out, std::size_t&) override {
+    if (pages_.size() < 2) return false;
+    page_ = &pages_[1 + turn_.fetch_add(1, std::memory_order_relaxed) % (pages_.size() - 1)];
+    write_request(out, "GET", page_->path, {});
+    return true;
+  }
+  Verdict answered(const Response& response) override {
+    const bool is_it = response.body.find(page_->first_id) != std::string_view::npos;
+    return is_it && is_page_of(limit_, response) ? Verdict::finished : Verdict::wrong;
+  }
+
+ private:
+  const std::size_t limit_;
+  const std::vector<ListPage>& pages_;
+  std::atomic<std::size_t>& turn_;
+  const ListPage* page_ = nullptr;
 };
 
 class Create final : public OneRequest {
@@ -420,6 +483,34 @@ class HotReserveScenario final : public Scenario {
   VersionWatch watch_;
 };
 
+class ListLaterScenario final : public Scenario {
+ public:
+  ListLaterScenario(World& world, std::size_t limit)
+      : world_(world), limit_(std::max<std::size_t>(limit, 1)) {
+    std::vector<std::unique_ptr<Script>> walker;
+    walker.push_back(std::make_unique<WalkList>(world, limit_, pages_));
+    Plan plan;
+    plan.labels = {"list"};
+    run(world.target, walker, plan);
+  }
+  std::vector<std::string> labels() const override { return {"list"}; }
+  std::unique_ptr<Script> client(std::size_t) override {
+    return std::make_unique<ListLater>(world_, limit_, pages_, turn_);
+  }
+  std::vector<std::string> problems() override {
+    std::set<std::string_view> starts;
+    for (const ListPage& page : pages_) starts.insert(page.first_id);
+    if (starts.size() == world_.tickets.size() / limit_) return {};
+    return {"the cursors lead to only " + std::to_string(starts.size()) + " different pages"};
+  }
+
+ private:
+  World& world_;
+  const std::size_t limit_;
+  std::vector<ListPage> pages_;
+  std::atomic<std::size_t> turn_{0};
+};
+
 class ReserveScenario final : public Scenario {
  public:
   explicit ReserveScenario(World& world) : world_(world) {}
@@ -488,6 +579,11 @@ const std::vector<ScenarioKind>& scenario_kinds() {
        [](World& w, const Options&) { return simple<ReadOne>({"read"}, w); }},
       {"list_20", "GET the first 20 tickets for sale", 100'000, false,
        [](World& w, const Options& o) { return simple<ListSome>({"list"}, w, o.list_limit); }},
+      {"list_later", "GET 20 tickets after a cursor, which differs for each request", 100'000,
+       false,
+       [](World& w, const Options& o) {
+         return std::make_unique<ListLaterScenario>(w, o.list_limit);
+       }},
       {"create", "POST a ticket", 0, false,
        [](World& w, const Options&) { return simple<Create>({"create"}, w); }},
       {"edit_uniform", "PUT one ticket, any with the same chance", 1'000, false,
