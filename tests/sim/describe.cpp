@@ -115,7 +115,8 @@ std::string describe(const Order::Command& command) {
     std::string operator()(const Order::Remind& c) {
       static const char* const names[] = {"?",       "expire", "settle",  "tell_ticket", "refund",
                                           "look_up", "poll",   "recheck", "clear",       "release"};
-      return std::string{"Remind "} + names[static_cast<std::size_t>(c.name)];
+      const auto number = static_cast<std::size_t>(c.name);
+      return "Remind " + (number < std::size(names) ? names[number] : std::to_string(number));
     }
     std::string operator()(const Order::Command& c) {
       return "Order command " + std::to_string(c.index());
