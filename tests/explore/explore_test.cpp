@@ -87,7 +87,7 @@ TEST_CASE("pct lets one go on until it is lowered") {
 }
 
 TEST_CASE("each race has a twin without its defect") {
-  CHECK(wrong_races().size() == 12);
+  CHECK(wrong_races().size() == 13);
   for (const Race& race : wrong_races()) CHECK(find_race(race.name, true) != nullptr);
 }
 

@@ -1,6 +1,7 @@
 // usher-explore: searches the schedules of the simulated node, or of a race from the workbook, for
 // one that finds something; then shortens, replays and draws it (docs/lab/explore.md).
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -11,6 +12,7 @@
 #include "tests/explore/node.hpp"
 #include "tests/explore/script_file.hpp"
 #include "tests/explore/shrink.hpp"
+#include "tests/explore/slot/mutations.hpp"
 #include "tests/explore/stage.hpp"
 #include "tests/explore/subject.hpp"
 #include "tests/sim/mutations.hpp"
@@ -24,7 +26,7 @@ constexpr int exit_clean = 0, exit_found = 1, exit_usage = 2;
 
 struct Options {
   std::string race, schedule = "random", mutation = "none";
-  bool is_right = false;
+  bool is_right = false, is_slot = false;
   std::uint64_t seeds = 1'000, from = 1;
   std::size_t steps = 600;
   unsigned jobs = std::max(1u, std::thread::hardware_concurrency());
@@ -48,6 +50,13 @@ std::unique_ptr<Subject> subject_of(const Options& options) {
     if (race == nullptr) throw CLI::ValidationError("race", "see: usher-explore list");
     return usher::explore::subject_of(*race);
   }
+  if (options.is_slot) {
+    const auto& names = slot::mutation_names;
+    const auto* name = std::ranges::find(names, options.mutation);
+    if (name == names.end()) throw CLI::ValidationError("mutation", "see: usher-explore list");
+    return slot_subject(
+        {.steps = options.steps, .mutation = static_cast<int>(name - names.begin())});
+  }
   const auto mutation = mutation_named(options.mutation);
   if (!mutation) throw CLI::ValidationError("mutation", "see: usher-sim --list-mutations");
   return node_subject({.steps = options.steps, .mutation = *mutation}, options.jobs);
@@ -62,6 +71,7 @@ std::unique_ptr<Subject> subject_of(const Subject::Header& header, unsigned jobs
   Options options;
   options.race = value("race", "");
   options.is_right = value("version", "") == "right";
+  options.is_slot = value("subject", "") == "slot";
   options.mutation = value("mutation", "none");
   options.steps = std::stoull(value("steps", "0"));
   options.jobs = jobs;
@@ -132,8 +142,9 @@ int explore_all(const Options& options) {
   file.header["seed"] = std::to_string(*seed);
   file.header["finding"] = shorter.finding;
   file.header["hash"] = std::to_string(shorter.hash);
+  const std::string simulated = options.is_slot ? "slot" : "node";
   const std::string name =
-      (options.race.empty() ? "node" : options.race) + "-" + std::to_string(*seed);
+      (options.race.empty() ? simulated : options.race) + "-" + std::to_string(*seed);
   std::filesystem::create_directories(options.out);
   const auto path = (options.out / (name + ".schedule")).string();
   const auto picture = (options.out / (name + ".svg")).string();
@@ -182,6 +193,9 @@ int replay(const Options& options) {
 int list() {
   for (const Race& race : races())
     if (!race.is_right) std::cout << race.name << "\n    " << race.meaning << '\n';
+  std::cout << "\nmutations for --slot:";
+  for (const auto name : slot::mutation_names) std::cout << ' ' << name;
+  std::cout << '\n';
   return exit_clean;
 }
 
@@ -194,6 +208,8 @@ int main(int argc, char** argv) {
   app.require_subcommand(0, 1);
   app.add_option("--race", options.race, "a race of the workbook (see: list); none: the node");
   app.add_flag("--right", options.is_right, "its twin without the defect");
+  app.add_flag("--slot", options.is_slot, "the node sells a show through slot transactions")
+      ->excludes("--race");
   app.add_option("--schedule", options.schedule, "random, fifo, pct:DEPTH, delay:DEPTH")
       ->capture_default_str();
   app.add_option("--seeds", options.seeds, "how many")
@@ -219,7 +235,7 @@ int main(int argc, char** argv) {
   replaying->add_flag("--trace", options.is_traced, "print every step");
   replaying->add_option("--svg", options.svg, "draw it");
   replaying->add_option("--shiviz", options.shiviz, "write it for ShiViz");
-  auto* listing = app.add_subcommand("list", "name the races");
+  auto* listing = app.add_subcommand("list", "name the races, and the mutations for --slot");
   try {
     app.parse(argc, argv);
     if (*replaying) return replay(options);

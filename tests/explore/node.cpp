@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "base/invariant.hpp"
+#include "tests/explore/slot/mutations.hpp"
+#include "tests/explore/slot/sale.hpp"
 #include "tests/sim/campaign.hpp"
 #include "tests/sim/mutations.hpp"
 
@@ -74,7 +76,9 @@ void name_lanes(Story& story) {
       }
 }
 
-[[noreturn]] void run_in_child(sim::Plan plan, const Run& run, Shared& shared) {
+using Simulate = sim::Outcome (*)(const sim::Plan&);
+
+[[noreturn]] void run_in_child(Simulate simulate, sim::Plan plan, const Run& run, Shared& shared) {
   ::alarm(seconds_max);
   if (const int nowhere = ::open("/dev/null", O_WRONLY); nowhere >= 0)
     ::dup2(nowhere, STDERR_FILENO);
@@ -99,7 +103,7 @@ void name_lanes(Story& story) {
     ::_exit(0);
   };
   std::signal(SIGABRT, [](int) { last_words()(); });
-  const auto outcome = sim::simulate(plan);
+  const auto outcome = simulate(plan);
   shared.hash = outcome.trace_hash;
   shared.turns = outcome.counts.steps;
   if (!outcome.is_clean()) keep(outcome.finding.check + ": " + outcome.finding.what, shared);
@@ -107,26 +111,28 @@ void name_lanes(Story& story) {
   ::_exit(0);
 }
 
+Seen run_isolated(Simulate simulate, const sim::Plan& plan, const Run& run) {
+  void* memory =
+      ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  INVARIANT(memory != MAP_FAILED);
+  auto& shared = *static_cast<Shared*>(memory);  // all zero
+  const pid_t child = ::fork();
+  INVARIANT(child >= 0);
+  if (child == 0) run_in_child(simulate, plan, run, shared);
+  int status = 0;
+  ::waitpid(child, &status, 0);
+  if (!WIFEXITED(status)) keep("crash: the run was ended by a signal", shared);
+  Seen seen{shared.finding, shared.hash, shared.turns,
+            read_tape(std::span{shared.tape, shared.words})};
+  ::munmap(memory, sizeof(Shared));
+  return seen;
+}
+
 class NodeSubject final : public Subject {
  public:
   NodeSubject(sim::Plan plan, unsigned processes) : plan_(std::move(plan)), processes_(processes) {}
 
-  Seen run(const Run& run) const override {
-    void* memory =
-        ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    INVARIANT(memory != MAP_FAILED);
-    auto& shared = *static_cast<Shared*>(memory);  // all zero
-    const pid_t child = ::fork();
-    INVARIANT(child >= 0);
-    if (child == 0) run_in_child(plan_, run, shared);
-    int status = 0;
-    ::waitpid(child, &status, 0);
-    if (!WIFEXITED(status)) keep("crash: the run was ended by a signal", shared);
-    Seen seen{shared.finding, shared.hash, shared.turns,
-              read_tape(std::span{shared.tape, shared.words})};
-    ::munmap(memory, sizeof(Shared));
-    return seen;
-  }
+  Seen run(const Run& run) const override { return run_isolated(sim::simulate, plan_, run); }
 
   std::optional<Seed> find(const Schedule& schedule, Seed from,
                            std::uint64_t seeds) const override {
@@ -150,7 +156,26 @@ class NodeSubject final : public Subject {
   const unsigned processes_;
 };
 
+class SlotSubject final : public Subject {
+ public:
+  explicit SlotSubject(sim::Plan plan) : plan_(std::move(plan)) {}
+
+  Seen run(const Run& run) const override { return run_isolated(slot::simulate_sale, plan_, run); }
+
+  Header header() const override {
+    const std::string mutation{slot::mutation_names.at(static_cast<std::size_t>(plan_.mutation))};
+    return {{"subject", "slot"}, {"mutation", mutation}};
+  }
+
+ private:
+  const sim::Plan plan_;
+};
+
 }  // namespace
+
+std::unique_ptr<Subject> slot_subject(sim::Plan plan) {
+  return std::make_unique<SlotSubject>(std::move(plan));
+}
 
 std::unique_ptr<Subject> node_subject(sim::Plan plan, unsigned processes) {
   return std::make_unique<NodeSubject>(std::move(plan), processes);

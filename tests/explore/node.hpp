@@ -11,5 +11,7 @@ namespace usher::explore {
 
 // `plan`: all but the seed and who has the next turn. `processes`: for find().
 [[nodiscard]] std::unique_ptr<Subject> node_subject(sim::Plan plan, unsigned processes);
+// The same node while it sells a show (tests/explore/slot/sale.hpp).
+[[nodiscard]] std::unique_ptr<Subject> slot_subject(sim::Plan plan);
 
 }  // namespace usher::explore
