@@ -55,6 +55,6 @@ chaos() {
 }
 
 lab() {
-  asks_for_help "$@" || { need build bench && build release --target usher-lab >&2; }
+  asks_for_help "$@" || { need build bench lab && build release --target usher-lab >&2; }
   exec_there "$PWD/bench/lab/matrix" "$@"
 }

@@ -34,6 +34,14 @@ is_installed() {
   [ "$(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null | cut -c1-9)" = installed ]
 }
 
+install_packages() {  # PACKAGE...
+  apt install --no-install-recommends "$@" || return 1
+  # Debian enables Erlang's name server, which listens on all addresses. The lab does not use it.
+  if [[ " $* " = *" erlang-base "* && -d /run/systemd/system ]]; then
+    as_root systemctl disable --now epmd.socket epmd.service >&2 || say "could not disable epmd"
+  fi
+}
+
 need() {  # GROUP...: installs what is missing of these groups
   local group package missing=()
   warn_if_unsupported
@@ -49,8 +57,8 @@ need() {  # GROUP...: installs what is missing of these groups
   [ ${#missing[@]} -gt 0 ] || return 0
   say "installing ${missing[*]}"
   # A fresh machine has no package lists, and old lists name files that are gone: so update only then.
-  apt install --no-install-recommends "${missing[@]}" && return 0
-  apt update && apt install --no-install-recommends "${missing[@]}" && return 0
+  install_packages "${missing[@]}" && return 0
+  apt update && install_packages "${missing[@]}" && return 0
   say "could not install the packages. $container_hint"
   return 1
 }

@@ -32,6 +32,19 @@ add_test(NAME lab_self_test COMMAND usher-lab self-test)
 set_tests_properties(lab_self_test PROPERTIES TIMEOUT 240 LABELS long ENVIRONMENT
                      "TSAN_OPTIONS=halt_on_error=1 suppressions=${here}/tsan_suppressions.txt")
 
+find_program(ERL erl)
+find_program(ERLC erlc)
+if(ERL AND ERLC)
+  add_subdirectory(erlang)
+  target_link_libraries(usher_lab PRIVATE usher_lab_erlang)
+else()
+  message(STATUS "no Erlang: the lab is built without it (deploy/packages.txt, [lab])")
+endif()
+
+if(USHER_TESTS)
+  add_subdirectory(${PROJECT_SOURCE_DIR}/tests/lab ${PROJECT_BINARY_DIR}/tests/lab)
+endif()
+
 if(PYTHON3)
   add_test(NAME lab_smoke COMMAND ${PYTHON3} ${here}/smoke
            $<TARGET_FILE:usher-lab> $<TARGET_FILE:usher>)

@@ -25,7 +25,10 @@ std::size_t expected_records(const Workload& workload, const Plan& plan) {
     return workload.warm_up + static_cast<std::size_t>(workload.seconds * records_per_second /
                                                        static_cast<double>(workload.clients));
   std::size_t calls = 0;
-  for (const Step& step : plan) calls += step.kind == StepKind::borrow ? 2 * step.count : 1;
+  for (const Step& step : plan) {
+    const bool asks_twice = step.kind == StepKind::borrow || step.kind == StepKind::buy;
+    calls += asks_twice ? 2U * step.count : step.count;
+  }
   return calls;
 }
 
@@ -187,8 +190,9 @@ std::optional<Deed> Client::what_follows(Record& last) {
     case Deed::expire:
       return last.is_aborted ? again : Deed::pay_late;
     case Deed::pay:
-      last.is_served = last.is_accepted();
-      return last.is_aborted ? again : std::nullopt;
+      if (!last.is_aborted) done_ -= count;
+      last.is_served = last.is_accepted() && done_ == 0;
+      return done_ > 0 ? again : std::nullopt;
     case Deed::pay_late:
       return std::nullopt;
   }

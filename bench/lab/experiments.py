@@ -4,13 +4,15 @@ from dataclasses import dataclass, field, replace
 
 # In the order of the tables, and of the colours in the plots.
 STRATEGIES = ("mailbox", "shard", "mutex", "striped", "global", "rwlock", "optimistic", "stm",
-              "combining", "queue", "sequenced", "delegated")
-# For orders of several tickets. The first four take one ticket after the other.
-ORDERING = ("mailbox", "shard", "mutex", "optimistic", "global", "striped", "ordered", "wait_die",
-            "occ", "stm", "sequenced", "delegated")
+              "combining", "queue", "sequenced", "delegated", "erlang")
+# For orders of several tickets. The first five take one ticket after the other.
+ORDERING = ("mailbox", "shard", "erlang", "mutex", "optimistic", "global", "striped", "ordered",
+            "wait_die", "occ", "stm", "sequenced", "delegated")
 DURABLE = ("node", "journaled", "early", "synced")
 # What the harness itself costs: taken off the others' CPU time.
 HARNESS = "null"
+# What the way to Erlang and back costs. Like the harness, it gives up every call.
+BOUNDARY = "erlang_echo"
 
 
 @dataclass(frozen=True)
@@ -31,7 +33,7 @@ class Experiment:
     base: str = "mutex"          # the strategy that the others are compared with
 
 
-# What `./dev lab` runs: within ten minutes on two cores.
+# What `./dev lab` runs: about ten minutes on two cores.
 MATRIX = [
     Experiment("threads", "More clients", "mixed", "threads", "threads", (1, 4, 16), "clients",
                {"tickets": 1_000, "zipf": 0.99}, detail=4, log_x=True,
@@ -53,6 +55,9 @@ MATRIX = [
                "order-tickets", "order_tickets", (2, 4), "tickets of an order",
                {"threads": 8, "tickets": 100}, strategies=(*ORDERING, HARNESS),
                counts="served_per_second"),
+    Experiment("seated", "Seated on-sale: parties of up to six, 20,000 seats", "seated", "threads",
+               "threads", (16,), "clients", {"ops": 2_000, "warm-up": 100}, plots=(),
+               strategies=(*ORDERING, HARNESS), counts="served_per_second"),
     Experiment("arrivals", "An open crowd: 20,000 people a second, at random", "arrivals", "rate",
                "rate", (20_000,), "people a second", {"ops": 2_000, "seconds": 0.2}, plots=(),
                counts="p99_us"),
@@ -82,7 +87,10 @@ IN_DEPTH = [
                strategies=("mailbox", "shard", "mutex", HARNESS), counts="accepted_per_second"),
     Experiment("workers", "Actors by their number of threads: 16 clients", "mixed", "workers",
                "workers", (1, 2), "threads of the scheduler", {"threads": 16},
-               strategies=("mailbox", "shard", "mutex", HARNESS), plots=()),
+               strategies=("mailbox", "shard", "erlang", "mutex", HARNESS), plots=()),
+    Experiment("erlang", "Erlang beside CAF, and the cost of reaching it", "mixed", "threads",
+               "threads", (1, 16, 256), "clients", {"ops": 1_000, "warm-up": 100, "seconds": 0.2},
+               strategies=("erlang", BOUNDARY, "mailbox", "mutex", HARNESS), detail=1, plots=()),
     Experiment("hot", "One ticket that everybody edits", "edit", "threads", "threads",
                (1, 8, 64), "clients", {"tickets": 1}, log_x=True,
                strategies=("mailbox", "mutex", "optimistic", "combining", "queue", HARNESS)),

@@ -13,13 +13,13 @@ struct Usage {
   double cpu_seconds;  // user and system
   std::uint64_t switches;
 };
-Usage usage_now() {
+Usage usage_now(double child_cpu_seconds = 0) {
   rusage usage{};
   ::getrusage(RUSAGE_SELF, &usage);
   const auto in_seconds = [](const timeval& t) {
     return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_usec) / 1e6;
   };
-  return {in_seconds(usage.ru_utime) + in_seconds(usage.ru_stime),
+  return {in_seconds(usage.ru_utime) + in_seconds(usage.ru_stime) + child_cpu_seconds,
           static_cast<std::uint64_t>(usage.ru_nivcsw)};
 }
 
@@ -49,9 +49,9 @@ Run run(const StrategyKind& strategy_kind, const WorkloadKind& workload_kind, st
   if (workload.seconds > 0) end_ns = now_ns() + static_cast<std::int64_t>(workload.seconds * 1e9);
   for (Client& client : clients)
     end_ns > 0 ? client.measure_until(end_ns) : client.measure(workload.steps);
-  const auto before = usage_now();
+  const auto before = usage_now(strategy->child_cpu_seconds());
   strategy->drive(clients);
-  const auto after = usage_now();
+  const auto after = usage_now(strategy->child_cpu_seconds());
   const double cpu_spent = after.cpu_seconds - before.cpu_seconds;
   result.switches = after.switches - before.switches;
 
@@ -63,9 +63,13 @@ Run run(const StrategyKind& strategy_kind, const WorkloadKind& workload_kind, st
   if (result.metrics.calls > 0)
     result.cpu_us_per_call = cpu_spent * 1e6 / static_cast<double>(result.metrics.calls);
   result.faults = faults_of(evidence);
+  if (workload_kind.check != nullptr)
+    if (auto fault = workload_kind.check(draw_plans(workload_kind, seed), evidence))
+      result.faults.push_back(*std::move(fault));
   if (result.metrics.calls == 0) result.faults.emplace_back("nothing was measured");
+  const auto usage_after = usage_now(strategy->child_cpu_seconds());
   result.disturbance = disturbance(machine_before, MachineTime::now(),
-                                   usage_now().cpu_seconds - usage_before.cpu_seconds);
+                                   usage_after.cpu_seconds - usage_before.cpu_seconds);
   return result;
 }
 

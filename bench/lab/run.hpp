@@ -14,7 +14,7 @@ namespace usher::lab {
 
 struct Run {
   Metrics metrics;
-  double cpu_us_per_call = 0;  // user and system, of the whole process, while it was measured
+  double cpu_us_per_call = 0;  // user and system, of the lab and its child, while it was measured
   // From the first preparation to the last check. The kernel counts in hundredths of a second, and
   // what is measured may be over after ten of them.
   Disturbance disturbance;

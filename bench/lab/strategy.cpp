@@ -9,7 +9,7 @@
 namespace usher::lab {
 namespace {
 
-std::vector<StrategyKind>& registered() {
+std::vector<StrategyKind>& registered_strategies() {
   static std::vector<StrategyKind> kinds;  // filled before main()
   return kinds;
 }
@@ -17,13 +17,13 @@ std::vector<StrategyKind>& registered() {
 }  // namespace
 
 Registration::Registration(const StrategyKind& kind) {
-  auto& kinds = registered();
+  auto& kinds = registered_strategies();
   const auto behind = std::find_if(kinds.begin(), kinds.end(),
                                    [&](const auto& other) { return kind.name < other.name; });
   kinds.insert(behind, kind);
 }
 
-const std::vector<StrategyKind>& strategies() { return registered(); }
+const std::vector<StrategyKind>& strategies() { return registered_strategies(); }
 
 const StrategyKind* find_strategy(std::string_view name) {
   for (const StrategyKind& kind : strategies())

@@ -50,6 +50,9 @@ class Strategy {
   // thread of its own that waits for its answers; a strategy whose clients need not wait (actors)
   // has its own way.
   virtual void drive(std::span<Client> clients);
+
+  // The CPU time so far of a process that the strategy has started. It counts as the lab's own.
+  [[nodiscard]] virtual double child_cpu_seconds() const { return 0; }
 };
 
 struct StrategyKind {

@@ -58,7 +58,8 @@ double Spin::turns_per_ns() {
 }
 
 Spin::Spin(std::uint64_t ns)
-    : turns_(ns == 0 ? 0 : static_cast<std::uint64_t>(static_cast<double>(ns) * turns_per_ns())) {}
+    : ns_(ns),
+      turns_(ns == 0 ? 0 : static_cast<std::uint64_t>(static_cast<double>(ns) * turns_per_ns())) {}
 
 void Spin::operator()() const { turn(turns_); }
 

@@ -64,11 +64,12 @@ class Spin {
  public:
   explicit Spin(std::uint64_t ns = 0);
   void operator()() const;
+  [[nodiscard]] std::uint64_t ns() const { return ns_; }
 
   static double turns_per_ns();
 
  private:
-  std::uint64_t turns_ = 0;
+  std::uint64_t ns_ = 0, turns_ = 0;
 };
 
 class Work {
@@ -77,6 +78,9 @@ class Work {
   Work(std::uint64_t hold_ns, std::uint64_t read_hold_ns)
       : hold_(hold_ns), read_hold_(read_hold_ns) {}
   Work() = default;
+
+  [[nodiscard]] std::uint64_t hold_ns() const { return hold_.ns(); }
+  [[nodiscard]] std::uint64_t read_hold_ns() const { return read_hold_.ns(); }
 
   [[nodiscard]] Ticket::Decision decide(const VersionedTicket& ticket, const Call& call) const;
   [[nodiscard]] Answer read(const VersionedTicket& ticket) const;

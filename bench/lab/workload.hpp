@@ -5,7 +5,9 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -73,11 +75,17 @@ using Draw = Plan (*)(const Workload& workload, std::size_t client, bench::Rando
 // Kinds and tickets at random, as the workload's shares say.
 Plan draw_shares(const Workload& workload, std::size_t client, bench::Random& random);
 
+struct Evidence;
+// Says how a run has broken a promise that only this workload makes.
+using Check = std::optional<std::string> (*)(const std::vector<Plan>& plans,
+                                             const Evidence& evidence);
+
 struct WorkloadKind {
   std::string_view name;
   std::string_view meaning;
   Workload workload;
   Draw draw = draw_shares;
+  Check check = nullptr;
 };
 
 const std::vector<WorkloadKind>& workloads();
