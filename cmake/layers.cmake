@@ -43,12 +43,13 @@ function(usher_units target)
 endfunction()
 
 # usher_cold(TARGET...): code that starts the program or serves an operator. A release compiles it
-# with -Os, which takes about two thirds of the time of -O2.
+# with -O1, which is quicker than -O2. Do not use -Os: the linker keeps the first copy of each
+# template, so the whole program would copy its strings with the small, slow code.
 function(usher_cold)
   if(USHER_ASAN)
     return()
   endif()
   foreach(target IN LISTS ARGN)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Os>)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endforeach()
 endfunction()
