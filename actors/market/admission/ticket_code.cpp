@@ -33,6 +33,17 @@ Key private_key(const std::array<std::uint8_t, 32>& seed) {
   return key;
 }
 
+// Deriving a key takes as long as a signature, and nearly all codes have the same one.
+EVP_PKEY* signing_key(const std::array<std::uint8_t, 32>& seed) {
+  thread_local std::array<std::uint8_t, 32> last_seed{};
+  thread_local Key key{nullptr, EVP_PKEY_free};
+  if (!key || CRYPTO_memcmp(seed.data(), last_seed.data(), seed.size()) != 0) {
+    key = private_key(seed);
+    last_seed = seed;
+  }
+  return key.get();
+}
+
 std::array<std::uint8_t, 32> secret() {
   std::array<std::uint8_t, 32> bytes{};
   const int drawn = RAND_priv_bytes(bytes.data(), static_cast<int>(bytes.size()));
@@ -102,13 +113,13 @@ TicketCode TicketCode::sign(const SigningKey& signer, const TicketId& ticket_id,
   INVARIANT(signer.has_seed());
   TicketCode code{signer.number(), ticket_id, code_id};
   const std::string message = code_format::payload_after(code_format::signing_context, code).take();
-  const code_format::Key secret = code_format::private_key(signer.seed);
+  EVP_PKEY* secret = code_format::signing_key(signer.seed);
   const code_format::Digest digest{EVP_MD_CTX_new(), EVP_MD_CTX_free};
   std::size_t size = code.signature.size();
-  const bool is_signed =
-      digest && EVP_DigestSignInit(digest.get(), nullptr, nullptr, nullptr, secret.get()) == 1 &&
-      EVP_DigestSign(digest.get(), code.signature.data(), &size,
-                     code_format::unsigned_data(message), message.size()) == 1;
+  const bool is_signed = digest &&
+                         EVP_DigestSignInit(digest.get(), nullptr, nullptr, nullptr, secret) == 1 &&
+                         EVP_DigestSign(digest.get(), code.signature.data(), &size,
+                                        code_format::unsigned_data(message), message.size()) == 1;
   INVARIANT(is_signed);
   return code;
 }

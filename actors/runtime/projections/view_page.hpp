@@ -1,6 +1,7 @@
 // One page of a view. Its cursor is the last row key, in hex. Blocks on the disk: for readers.
 #pragma once
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/runtime/projections/page_of_rows.hpp"
@@ -18,10 +19,13 @@ Answered<Page<R>> read_view_page(const Journal& journal, RowQuery query, const P
     if (!query.after || !query.after->starts_with(query.prefix)) return Page<R>{};
   }
   Page<R> page;
+  constexpr std::size_t reserved_rows_max = 128;
   const auto is_full = [&] { return page.rows.size() >= request.limit || is_spent(); };
   const auto take = [&](const Row& stored, RowState<A>&& found) {
     R row{std::move(found.key), found.version, std::move(found.state)};
     if (!accept(row)) return;
+    if (page.rows.empty())
+      page.rows.reserve(std::min<std::size_t>(request.limit, reserved_rows_max));
     page.rows.push_back(std::move(row));
     scan.add_entry(stored.key);
   };

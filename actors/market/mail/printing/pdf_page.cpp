@@ -4,7 +4,10 @@
 #include <pango/pangocairo.h>
 
 #include <algorithm>
+#include <map>
 #include <new>
+#include <string_view>
+#include <tuple>
 
 namespace usher::pdf {
 namespace {
@@ -20,10 +23,13 @@ cairo_status_t append_bytes(void* pdf, const unsigned char* bytes, unsigned size
   return CAIRO_STATUS_SUCCESS;
 }
 
-}  // namespace
+struct ShapedText {
+  Owned<PangoLayout, g_object_unref> layout;
+  int height = 0;
+};
 
-double draw_text(cairo_t* page, const std::string& text, Box box, Style style) {
-  const Owned<PangoLayout, g_object_unref> layout{pango_cairo_create_layout(page)};
+ShapedText shape(cairo_t* page, const std::string& text, Box box, Style style) {
+  Owned<PangoLayout, g_object_unref> layout{pango_cairo_create_layout(page)};
   const Owned<PangoFontDescription, pango_font_description_free> font{
       pango_font_description_from_string(style.font)};
   pango_context_set_round_glyph_positions(pango_layout_get_context(layout.get()), FALSE);
@@ -41,7 +47,24 @@ double draw_text(cairo_t* page, const std::string& text, Box box, Style style) {
     pango_layout_get_pixel_size(layout.get(), nullptr, &height);
     style.size *= 0.85;
   } while (height > box.height && style.size >= font_size_min);
+  return {std::move(layout), height};
+}
 
+// The tickets of a show share most of their texts. Pango's objects must stay on their thread.
+const ShapedText& shaped(cairo_t* page, const std::string& text, Box box, Style style) {
+  constexpr std::size_t kept_texts_max = 256;
+  std::tuple key{text,      std::string_view{style.font}, style.size, style.aligns_right, box.width,
+                 box.height};
+  thread_local std::map<decltype(key), ShapedText> kept;
+  if (const auto found = kept.find(key); found != kept.end()) return found->second;
+  if (kept.size() == kept_texts_max) kept.clear();
+  return kept.emplace(std::move(key), shape(page, text, box, style)).first->second;
+}
+
+}  // namespace
+
+double draw_text(cairo_t* page, const std::string& text, Box box, Style style) {
+  const auto& [layout, height] = shaped(page, text, box, style);
   cairo_save(page);
   cairo_rectangle(page, 0, box.y, page_width, box.height);
   cairo_clip(page);
