@@ -79,6 +79,7 @@ usher_layer(usher_subscriptions FOLDERS actors/market/events/subscriptions LINK 
 # Separate, so that only the server loads Pango and cairo.
 usher_layer(usher_mailer FOLDERS actors/market/mail/printing
             FILES actors/market/mail/mailer.cpp actors/market/mail/printer_pool.cpp
+                  actors/market/mail/mail_printer.cpp
             LINK usher_actors dep_asio dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json

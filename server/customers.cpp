@@ -76,7 +76,9 @@ struct Customers::Impl {
         secrets(keys),
         runtime(node.runtime()),
         market(node.market()),
-        printers(config.pdf.workers, config.pdf.queue_max) {}
+        printers(config.pdf.workers, config.pdf.queue_max) {
+    if (config.mail.is_on()) mail_printer.emplace(market, node.queries(), config.mail.workers);
+  }
 
   const Config& config;
   const Secrets& secrets;
@@ -85,6 +87,7 @@ struct Customers::Impl {
   PrinterPool printers;
   MailGauges gauges;
   std::optional<Mailer> mailer;
+  std::optional<MailPrinter> mail_printer;  // its threads call the mailer, so it ends first
 };
 
 Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
@@ -106,12 +109,14 @@ void Customers::start_mail(const std::string& key, const std::string& address) {
   options.is_leader = [&runtime = impl_->runtime] {
     return runtime.epochs[runtime.live_shards().front()].load() != 0;
   };
-  impl_->mailer.emplace(impl_->market, std::move(options), impl_->gauges);
+  impl_->mailer.emplace(impl_->market, impl_->mail_printer.value(), std::move(options),
+                        impl_->gauges);
 }
 
 void Customers::stop() {
   impl_->printers.stop();
   if (impl_->mailer) impl_->mailer->stop();
+  if (impl_->mail_printer) impl_->mail_printer->stop();
 }
 
 void Customers::add_figures(std::vector<http::Figure>& figures) const {
@@ -124,6 +129,8 @@ void Customers::add_figures(std::vector<http::Figure>& figures) const {
        "Mails in the outbox of the shards that are not down; 0 on nodes that do not send",
        static_cast<double>(mail.waiting.load())});
   counter("usher_mail_sent_total", "Mails delivered to the server or folder", mail.sent);
+  counter("usher_mail_pdfs_total", "PDFs that this node has rendered for mail",
+          impl_->mail_printer ? impl_->mail_printer->printed() : 0);
   counter("usher_mail_failures_total", "Attempts that failed and will be retried", mail.failures);
   counter("usher_mail_dropped_total",
           "Mails that were refused, expired, over an address's limit or without a recipient",

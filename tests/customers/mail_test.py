@@ -1,4 +1,5 @@
 """Mail and PDFs, against aiosmtpd and zbar."""
+import signal
 import ssl
 import subprocess
 import time
@@ -9,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from aiosmtpd.smtp import AuthResult  # type: ignore
 
 from mail_server import codes_in, parse, text_in
-from shop_case import PUBLIC_URL, ROOT, SMALL, ShopCase, eventually
+from shop_case import OPERATOR, PUBLIC_URL, ROOT, SMALL, ShopCase, eventually
 
 
 class Mails(ShopCase):
@@ -18,6 +19,28 @@ class Mails(ShopCase):
 
     def codes(self, order, user):
         return [t["code"] for t in self.node.get(f"/api/orders/{order}/tickets", user.session).json]
+
+    def test_the_other_nodes_render_the_pdfs_and_a_frozen_one_loses_no_mail(self):
+        nodes = self.start_cluster({"journal.shard_count": "1"})
+        seller, buyer = self.people()
+        wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 2}]}
+
+        def count(node, name):
+            return float(node.get("/metrics", OPERATOR).text.split(f"\nusher_mail_{name} ")[1].split()[0])
+
+        orders = [self.buy(buyer, **wanted) for _ in range(4)]
+        self.drain()
+        *others, self.node = sorted(nodes, key=lambda node: count(node, "sent_total"))
+        self.assertTrue(all(count(node, "pdfs_total") for node in others))
+        others[0].process.send_signal(signal.SIGSTOP)
+        try:
+            orders += [self.buy(buyer, **wanted) for _ in range(2)]
+            mails = {mail.headers["Message-ID"]: mail for mail in self.mails(buyer, "Your ticket")}
+        finally:
+            others[0].process.send_signal(signal.SIGCONT)
+        self.assertCountEqual([codes_in(mail.pdf) for mail in mails.values()],
+                              [self.codes(order, buyer) for order in orders])
+        self.assertTrue(all("Town Hall" in text_in(mail.pdf) for mail in mails.values()))
 
     def test_sale_transfer_and_refund_each_mail_once(self):
         self.start()

@@ -289,6 +289,7 @@ struct QueryNumber {
     picture = 65,
     show_resales = 66,
     mail_of_order = 67,
+    ticket_pdf = 68,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

@@ -172,7 +172,7 @@ struct PaymentComparison {
   void check_missing() const {
     // For what was adopted after a restore, or made in the dashboard, the journal has only the time
     // when it learned of it.
-    const TimeMs started_at = payment.token.empty() ? order.placed_at : payment.at;
+    const TimeMs started_at = payment.is_adopted() ? order.placed_at : payment.at;
     for (const Refund& refund : payment.refunds) {
       const bool may_be_older = refund.origin == Refund::Origin::dashboard ||
                                 refund.origin == Refund::Origin::shop_operator;

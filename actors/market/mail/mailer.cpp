@@ -1,8 +1,5 @@
 #include "actors/market/mail/mailer.hpp"
 
-#include <sys/resource.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <asio/executor_work_guard.hpp>
 #include <chrono>
@@ -24,7 +21,6 @@ constexpr std::size_t mails_per_round = 32;  // of each lane
 constexpr std::size_t unrecorded_mails_max = 1'024;
 constexpr DurationMs outbox_poll_ms = 500, outbox_count_ms = 5'000, mail_backoff_ms_max = 30'000;
 constexpr std::chrono::seconds mailer_stop_time{2};
-constexpr int mail_worker_niceness = 10;  // sales get the processor first
 
 Mail::Command finished(MailOutcome outcome) { return Mail::Finish{outcome}; }
 
@@ -59,8 +55,9 @@ TimeMs mailer_steady_ms() {
 
 }  // namespace
 
-Mailer::Mailer(Market& market, MailerOptions options, MailGauges& gauges)
+Mailer::Mailer(Market& market, MailPrinter& printer, MailerOptions options, MailGauges& gauges)
     : call_{market, {}, options.step_ms},
+      printer_(printer),
       options_(std::move(options)),
       gauges_(gauges),
       transport_(options_.transport),
@@ -241,12 +238,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
     co_return limited(request.kind);
 
   MailMessage message = compose(mail, *recipient, *address, *facts, **brand);
-  using Result = std::optional<MailError>;
-  Task<Result> delivering{[&](const Callback<Result>& done) {
-    asio::post(workers_, [&, done] { done(deliver(std::move(message), facts->tickets)); });
-  }};
-  const auto delivered = co_await on_loop(std::move(delivering));
-  const Result& error = *delivered;
+  const auto delivered = co_await deliver(std::move(message), facts->tickets);
+  const std::optional<MailError> error = delivered.value_or(MailError{"The PDF could not be made"});
   if (!error) co_return finished(MailOutcome::sent);
   if (error->is_permanent) {
     log::warn("the recipient of a mail was refused",
@@ -315,12 +308,23 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
           .html = html_mail(text, details, brand)};
 }
 
-std::optional<MailError> Mailer::deliver(MailMessage message,
-                                         const std::vector<PrintedTicket>& tickets) {
-  ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), mail_worker_niceness);
+Task<std::optional<MailError>> Mailer::deliver(MailMessage message,
+                                               std::vector<PrintedTicket> tickets) {
+  if (!tickets.empty()) {
+    auto pdf = co_await on_loop(printer_.print(std::move(tickets)));
+    if (!pdf) co_return tl::unexpected{pdf.error()};
+    message.pdf = *std::move(pdf);
+  }
+  using Result = std::optional<MailError>;
+  Task<Result> sending{[&](const Callback<Result>& done) {
+    asio::post(workers_, [&, done] { done(send(message)); });
+  }};
+  co_return co_await on_loop(std::move(sending));
+}
+
+std::optional<MailError> Mailer::send(const MailMessage& message) {
+  become_mail_thread("mail-send");
   try {
-    if (!tickets.empty()) message.pdf = ticket_pdf(tickets);
-    if (!tickets.empty() && message.pdf.empty()) return MailError{"The PDF could not be made"};
     return transport_.deliver(message);
   } catch (const std::exception& error) {
     return MailError{error.what()};

@@ -17,6 +17,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_facts.hpp"
+#include "actors/market/mail/mail_printer.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "actors/market/mail/transport.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
@@ -47,8 +48,8 @@ struct MailGauges {
 
 class Mailer {
  public:
-  // Starts its threads. The market and the gauges must outlive it.
-  Mailer(Market& market, MailerOptions options, MailGauges& gauges);
+  // Starts its threads. The market, the printer and the gauges must outlive it.
+  Mailer(Market& market, MailPrinter& printer, MailerOptions options, MailGauges& gauges);
   ~Mailer() { stop(); }
 
   // Late answers from actors still refer to the mailer, so destroy it after the node has stopped.
@@ -66,8 +67,9 @@ class Mailer {
                                     std::string address, const MailFacts& facts,
                                     const Brand& brand) const;
   [[nodiscard]] std::string token_for(const MailRow& mail, const Recipient& recipient) const;
+  Task<std::optional<MailError>> deliver(MailMessage message, std::vector<PrintedTicket> tickets);
   // Blocks, so it runs on a worker.
-  std::optional<MailError> deliver(MailMessage message, const std::vector<PrintedTicket>& tickets);
+  std::optional<MailError> send(const MailMessage& message);
   Step sleep(DurationMs duration);
   // The same task, but its answer arrives on the loop's thread.
   template <class T>
@@ -75,6 +77,7 @@ class Mailer {
   void count(const MailRow& mail, const Mail::Command& result);
 
   const Invocation call_;
+  MailPrinter& printer_;
   const MailerOptions options_;
   MailGauges& gauges_;
   MailTransport transport_;

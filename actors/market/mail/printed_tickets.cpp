@@ -31,20 +31,20 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
           '\n' +
           language.say("until {text}",
                        {{"text", language.time_with_zone(*occasion.ends_at, occasion.time_zone)}});
-    page.facts.emplace_back(language.say("When"), std::move(when));
+    page.facts.push_back({language.say("When"), std::move(when)});
     if (occasion.doors_at)
-      page.facts.emplace_back(language.say("Doors"),
-                              language.time_with_zone(*occasion.doors_at, occasion.time_zone));
-    page.facts.emplace_back(language.say("Venue"), occasion.place());
-    page.facts.emplace_back(language.say("Seat"), seat_text(ticket.seat, language));
+      page.facts.push_back(
+          {language.say("Doors"), language.time_with_zone(*occasion.doors_at, occasion.time_zone)});
+    page.facts.push_back({language.say("Venue"), occasion.place()});
+    page.facts.push_back({language.say("Seat"), seat_text(ticket.seat, language)});
     if (ticket.seat.category < show->categories.size())
-      page.facts.emplace_back(language.say("Category"), show->categories[ticket.seat.category]);
+      page.facts.push_back({language.say("Category"), show->categories[ticket.seat.category]});
   }
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
-  page.facts.emplace_back(language.say("Price"), language.amount(paid, currency));
-  if (!seller.empty()) page.facts.emplace_back(language.say("Seller"), std::move(seller));
-  page.facts.emplace_back(language.say("Reference"), pass.reference);
-  page.facts.emplace_back(language.say("Ticket"), pass.id.hex());
+  page.facts.push_back({language.say("Price"), language.amount(paid, currency)});
+  if (!seller.empty()) page.facts.push_back({language.say("Seller"), std::move(seller)});
+  page.facts.push_back({language.say("Reference"), pass.reference});
+  page.facts.push_back({language.say("Ticket"), pass.id.hex()});
   page.note = language.say(
       "This code admits one person, once. Keep it private. It stops working if the ticket is "
       "transferred, resold or refunded.");

@@ -1,14 +1,27 @@
 #include "actors/market/mail/printer_pool.hpp"
 
+#include <pthread.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
 #include <asio/post.hpp>
 #include <utility>
 
 namespace usher {
 
-PrinterPool::PrinterPool(std::size_t workers, std::size_t queue_max)
-    : waiting_({.at_once = workers, .queue_max = queue_max}), workers_(workers) {}
+void become_mail_thread(const char* name) {
+  constexpr int niceness = 10;
+  ::pthread_setname_np(::pthread_self(), name);
+  ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);
+}
+
+PrinterPool::PrinterPool(std::size_t workers, std::size_t queue_max, bool is_for_mail)
+    : is_for_mail_(is_for_mail),
+      waiting_({.at_once = workers, .queue_max = queue_max}),
+      workers_(workers) {}
 
 void PrinterPool::print(const UserId& user, Printout content, Callback<std::string> done) {
+  if (is_stopping_) return done(failed_with(Failure::unavailable));
   std::unique_lock lock{mutex_};
   const auto refused = waiting_.push(user.text, {std::move(content), std::move(done)});
   lock.unlock();
@@ -18,6 +31,7 @@ void PrinterPool::print(const UserId& user, Printout content, Callback<std::stri
 }
 
 void PrinterPool::print_next() {
+  if (is_for_mail_) become_mail_thread("mail-pdf");
   std::unique_lock lock{mutex_};
   const Job job = waiting_.next().value();
   lock.unlock();

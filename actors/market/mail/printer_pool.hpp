@@ -1,5 +1,4 @@
-// Renders the PDFs that users download. Users take turns, so a small download waits for at most
-// one PDF of each other user.
+// Renders PDFs. Users take turns, so a small download waits for at most one PDF of each other user.
 #pragma once
 
 #include <asio/thread_pool.hpp>
@@ -13,9 +12,13 @@
 
 namespace usher {
 
+// Names the calling thread, and lowers its priority so that sales get the processor first.
+void become_mail_thread(const char* name);
+
 class PrinterPool {
  public:
-  PrinterPool(std::size_t workers, std::size_t queue_max);
+  // The threads of a pool that `is_for_mail` yield the processor to requests.
+  PrinterPool(std::size_t workers, std::size_t queue_max, bool is_for_mail = false);
 
   // Any thread. If the queue is full, the newest job of the user with the most fails as overloaded.
   void print(const UserId& user, Printout content, Callback<std::string> done);
@@ -30,6 +33,7 @@ class PrinterPool {
 
   void print_next();
 
+  const bool is_for_mail_;
   std::mutex mutex_;  // guards waiting_
   FairQueue<Job> waiting_;
   std::atomic<bool> is_stopping_{false};

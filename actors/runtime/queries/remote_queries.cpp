@@ -177,6 +177,14 @@ ShardSet RemoteQueries::all_shards() const {
   return shards;
 }
 
+std::vector<NodeNumber> RemoteQueries::connected_peers() const {
+  std::vector<NodeNumber> peers;
+  for (NodeNumber node = 1; runtime().forwarding && node <= nodes_max; ++node)
+    if (node != runtime().cluster.self && runtime().forwarding->is_connected(node))
+      peers.push_back(node);
+  return peers;
+}
+
 // ---- asking
 
 void RemoteQueries::gather(QueryRequest request, Callback<Results> done) {
@@ -258,10 +266,16 @@ Answered<Told> RemoteQueries::read(const Task& task, const ShardSet& shards) con
 void RemoteQueries::serve(std::string_view bytes, TimeMs deadline, Callback<Told> done) {
   const auto request = parse_query_request(bytes);
   if (!request || !defined_.contains(request->id)) return done(failed_with(Failure::unavailable));
-  const ShardSet& shards = request->shards;
-  if (auto absent = refusal_of_absent(shards)) return done(*std::move(absent));
   const auto task = defined_.at(request->id)(request->arguments);
   if (!task) return done(failed_with(Failure::unavailable));
+  if (task->start)
+    return task->start([done = std::move(done)](Answered<std::string> result) {
+      if (!result || result->size() > query_result_bytes_max)
+        return done(failed_with(Failure::unavailable));
+      done(Told{0, *std::move(result)});
+    });
+  const ShardSet& shards = request->shards;
+  if (auto absent = refusal_of_absent(shards)) return done(*std::move(absent));
 
   Callback<Told> checked = [this, shards, done = std::move(done)](Answered<Told> answer) {
     if (auto absent = refusal_of_absent(shards)) return done(*std::move(absent));

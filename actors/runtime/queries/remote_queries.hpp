@@ -32,6 +32,8 @@ class RemoteQueries {
     bool is_fenced = true;  // false: the replica may lag
     // Optional, and tried first if there is no fence. Must not block. nullopt: `read` is needed.
     std::function<std::optional<std::string>(const ShardSet&)> peek = {};
+    // Replaces all of the above, for work that has its own threads and ignores the shards.
+    std::function<void(Callback<std::string>)> start = {};
   };
   using Results = std::vector<std::string>;
   // Must not block. nullopt: the arguments are invalid.
@@ -47,6 +49,7 @@ class RemoteQueries {
   [[nodiscard]] bool holds_all() const;
   [[nodiscard]] bool holds(ShardNumber shard) const;
   [[nodiscard]] ShardSet all_shards() const;
+  [[nodiscard]] std::vector<NodeNumber> connected_peers() const;
 
   // Gives results that cover each shard exactly once, in no particular order, or fails as a whole.
   void gather(QueryRequest request, Callback<Results> done);

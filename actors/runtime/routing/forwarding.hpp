@@ -138,6 +138,7 @@ class Forwarding {
   void retire();                       // from now on nothing is held
   [[nodiscard]] bool is_idle() const;  // nothing is under way at other nodes, or for them
   void close();                        // everything is answered, and nothing leaves any more
+  [[nodiscard]] bool is_connected(NodeNumber node) const { return versions_[node] != 0; }
   [[nodiscard]] DurationMs steady_ms() const;
 
  private:

@@ -3,7 +3,6 @@
 
 #include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "actors/market/domain/accounts/identity.hpp"
@@ -11,14 +10,19 @@
 namespace usher {
 
 struct PrintedTicket {
+  struct Fact {
+    std::string label;
+    std::string value;
+  };
+
   std::string title;
   std::string code;
-  std::vector<std::pair<std::string, std::string>> facts;  // label and value
+  std::vector<Fact> facts;
   std::string note = {};
   std::shared_ptr<const Brand> brand = {};  // the same for all pages; may be null
 };
 
-// Takes tens of milliseconds: call it on a worker. Returns an empty string on failure.
+// Takes milliseconds: call it on a worker. Returns an empty string on failure.
 [[nodiscard]] std::string ticket_pdf(const std::vector<PrintedTicket>& tickets);
 
 }  // namespace usher

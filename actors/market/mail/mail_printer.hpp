@@ -1,0 +1,41 @@
+// Renders the PDFs of mail. One node sends all mail, so it hands this work to the other nodes in
+// turn. Rendering changes nothing, so it does the work itself if a node does not answer.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/mail/printer_pool.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+class RemoteQueries;
+
+class MailPrinter {
+ public:
+  // The sender has at most `mail.workers` PDFs under way, so only abandoned ones fill the queue.
+  static constexpr std::size_t queue_max = 64;
+
+  // Defines its query, so construct it before the node starts. Destroy it after the node has
+  // stopped.
+  MailPrinter(Market& market, RemoteQueries& queries, std::size_t workers);
+
+  Task<std::string> print(std::vector<PrintedTicket> tickets);
+  void stop() { pool_.stop(); }
+  // The number that this node has rendered.
+  [[nodiscard]] std::uint64_t printed() const { return printed_; }
+
+ private:
+  Task<std::string> print_here(std::vector<PrintedTicket> tickets);
+
+  Market& market_;
+  RemoteQueries& queries_;
+  std::atomic<std::uint64_t> turn_{0}, printed_{0};
+  PrinterPool pool_;
+};
+
+}  // namespace usher
