@@ -3,6 +3,7 @@ import { type QueryClient, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { applyOrderEvent } from '@/features/orders/cache';
 import { applyTicket, forgetTickets } from '@/features/tickets/cache';
+import { useIsInCrowd } from '@/lib/crowd';
 import { keys } from '@/lib/keys';
 import { openFeed } from '@/lib/live';
 import type { LiveEvent, LiveState } from '@/lib/liveState';
@@ -12,25 +13,25 @@ export function useLiveFeed(): LiveState {
   const client = useQueryClient();
   const userId = useCurrentUser()?.id ?? null; // another user sees other events
   const [state, setState] = useState<LiveState>('connecting');
-  useEffect(
-    () =>
-      openFeed(userId, (message) => {
-        switch (message.kind) {
-          case 'state':
-            return setState(message.state);
-          case 'events':
-            return message.events.forEach((event) => apply(client, event));
-          case 'gap':
-            return askAgain(client);
-          case 'reset':
-            return startOver(client);
-          case 'doubt':
-            return lookWhoItIs(client);
-        }
-      }),
-    [client, userId],
-  );
-  return state;
+  const isPaused = useIsInCrowd();
+  useEffect(() => {
+    if (isPaused) return;
+    return openFeed(userId, (message) => {
+      switch (message.kind) {
+        case 'state':
+          return setState(message.state);
+        case 'events':
+          return message.events.forEach((event) => apply(client, event));
+        case 'gap':
+          return askAgain(client);
+        case 'reset':
+          return startOver(client);
+        case 'doubt':
+          return lookWhoItIs(client);
+      }
+    });
+  }, [client, userId, isPaused]);
+  return isPaused ? 'live' : state;
 }
 
 function apply(client: QueryClient, event: LiveEvent): void {

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { Section } from '@/components/Page';
 import { useMore } from '@/components/useMore';
 import { send } from '@/lib/api';
+import { usePollInterval } from '@/lib/crowd';
 import { money } from '@/lib/format';
 import { Link } from '@/lib/router';
 import { seatText } from '@/lib/seat';
@@ -21,7 +22,7 @@ export function useResales({ id, status }: Show): Resale[] {
     queryKey: ['resales', id],
     queryFn: async ({ signal }) => (await send<Resale[]>('GET', `/api/shows/${id}/resales`, { signal })).data,
     enabled,
-    refetchInterval: poll_ms,
+    refetchInterval: usePollInterval(poll_ms),
     staleTime: 0,
   });
   return enabled && data ? data : none;

@@ -2,6 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { hasStatus, send } from '@/lib/api';
+import { usePollInterval } from '@/lib/crowd';
 import { type AvailabilityUpdate, type Show, showKey } from './api';
 
 export interface Availability extends AvailabilityUpdate {
@@ -38,7 +39,7 @@ export function useAvailability(show: Show, pace: 'live' | 'idle'): Availability
       return { ...update, bits: applyUpdate(known?.bits ?? new Uint8Array(), update) };
     },
     enabled: show.status !== 'draft' && show.status !== 'cancelled',
-    refetchInterval: pace === 'live' ? poll_ms : idle_poll_ms,
+    refetchInterval: usePollInterval(pace === 'live' ? poll_ms : idle_poll_ms),
     staleTime: 0,
   });
   const news = hasStatus(error, 404) ? 'gone' : data && (data.version > show.version || data.status !== show.status) && `${data.version} ${data.status}`;

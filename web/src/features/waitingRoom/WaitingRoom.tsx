@@ -6,6 +6,7 @@ import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
+import { useCrowd } from '@/lib/crowd';
 import { durationText, formatCount, formatSoon } from '@/lib/format';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
@@ -53,6 +54,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     refetchIntervalInBackground: true,
     refetchOnWindowFocus: 'always',
   });
+  useCrowd((place?.status === 'waiting' && place.pollInMs) || 0);
   const change = useMutation({ mutationFn: visit, onSuccess: (next) => client.setQueryData(queryKey, next) });
 
   const waiting = (notice: ReactNode): ReactNode => (
