@@ -47,7 +47,7 @@ if(PYTHON3)
     set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4 LABELS long)
   endforeach()
   if(TARGET usher_raft)
-    foreach(bench IN ITEMS show_orders headline expiry footprint scale_out)
+    foreach(bench IN ITEMS on_sale show_orders headline expiry footprint scale_out)
       usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900
         ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
              --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
@@ -67,6 +67,14 @@ if(PYTHON3)
   set_tests_properties(bench_report PROPERTIES TIMEOUT 60)
 else()
   message(STATUS "no python3: the tests of the benches and of the lab are left out")
+endif()
+
+if(USHER_GO_ROOT)
+  # The arguments of cmake for Go code that needs only the standard library.
+  set(run_go -E env --unset=GOTOOLDIR GOENV=off GO111MODULE=off GOFLAGS= CGO_ENABLED=0
+             GOROOT=${USHER_GO_ROOT} GOCACHE=${USHER_GO_CACHE} ${USHER_GO_ROOT}/bin/go)
+  add_subdirectory(visitors)
+  add_subdirectory(peers)
 endif()
 
 # Concurrency strategies side by side.

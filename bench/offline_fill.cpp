@@ -1,6 +1,6 @@
 // usher-fill: a data directory of many tickets, written as the actors would write it, without them
 // and without HTTP: minutes become seconds. For what has to be looked at in a large directory
-// (bench/memory_limit). The directory must be new; `usher verify` finds it in order.
+// (bench/archive). The directory must be new; `usher verify` finds it in order.
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>

@@ -38,7 +38,12 @@ bench() {  # [SCENARIO] [its arguments]
     need_cluster
     case $scenario in
       headline | show_orders) need_peers ;&
-      scale_out | expiry | footprint | check_in | show_totals | mail_backlog) targets=(--target usher usher-load) ;;
+      scale_out | expiry | footprint | check_in | show_totals) targets=(--target usher usher-load) ;;
+      on_sale)
+        need_node
+        build_web
+        targets=(--target usher usher_visitors)
+        ;;
       season) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
     esac

@@ -151,7 +151,10 @@ class Balancer(System):
 
 
 def figure(port: int, name: str) -> float:
-    with urllib.request.urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as reply:
+    request = urllib.request.Request(f"http://127.0.0.1:{port}/metrics")
+    if token := os.environ.get("USHER_OPERATOR_TOKEN"):
+        request.add_header("Authorization", f"Bearer {token}")
+    with urllib.request.urlopen(request, timeout=10) as reply:
         found = [float(line.split()[-1]) for line in reply.read().decode().splitlines()
                  if line.startswith((f"{name} ", f"{name}{{"))]  # one, or one for each label
     if not found:

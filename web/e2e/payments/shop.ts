@@ -56,7 +56,7 @@ export class Caller {
 }
 
 // --production accepts only an https gateway.
-function selfSigned(folder: string): { key: Buffer; cert: Buffer } {
+export function selfSigned(folder: string): { key: Buffer; cert: Buffer } {
   const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=stand-in -addext subjectAltName=IP:127.0.0.1';
   execFileSync('openssl', [...request.split(' '), '-keyout', 'key.pem', '-out', 'cert.pem'], { cwd: folder, stdio: 'pipe' });
   return { key: readFileSync(join(folder, 'key.pem')), cert: readFileSync(join(folder, 'cert.pem')) };

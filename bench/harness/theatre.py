@@ -1,0 +1,108 @@
+"""A shop with production settings, a stand-in for Stripe and an approved seller."""
+import argparse
+import contextlib
+import json
+import os
+import secrets
+from collections.abc import Iterator
+from typing import Any
+
+from . import setup
+from .client import Client, token_for
+from .cluster import UsherCluster
+from .processes import BenchError, Process, kept_port, run_once
+from .shows import CATEGORY, PRICE, publish_show
+from .systems import ROOT, Context, System, Usher
+
+WEB = ROOT / "web"
+STAND_IN_RUNNER = WEB / "node_modules/.bin/vite-node"
+UNLIMITED_CALLS = 1_000_000
+
+
+class Theatre:
+    def __init__(self, shop: System, nodes: list[Usher], options: list[str]) -> None:
+        self.shop, self.nodes, self.options = shop, nodes, options
+        self.seats: dict[str, int] = {}  # by show
+        key, address = shop.context.jwt_key, "seller@bench.test"
+        self.seller, self.operator = Client(shop.ports[0], key), Client(shop.ports[0], key)
+        self.operator.token = os.environ["USHER_OPERATOR_TOKEN"]
+        user = self.seller.ask("POST", "/api/users/signup",
+                               {"email": address, "password": secrets.token_hex(12)})["id"]
+        self.seller.token = token_for(key, user, address)
+        self.seller.ask("PUT", f"/api/organisations/{user}", {"name": "Stadium Concerts"})
+        self.operator.ask("POST", f"/api/admin/organisations/{user}/approve", {"reason": "Known"})
+
+    def publish(self, seats: int, **details: object) -> str:
+        show = publish_show(self.seller, seats, **details)
+        self.seats[show] = seats
+        return show
+
+    def receive(self, mode: str, **options: object) -> dict[str, Any]:
+        """Runs bench/visitors on all shows, and checks the shop's books against what they hold."""
+        options |= {"ports": ",".join(map(str, self.shop.ports)), "shows": ",".join(self.seats),
+                    "pids": ",".join(map(str, self.shop.pids)), "category": CATEGORY}
+        result: dict[str, Any] = json.loads(run_once([
+            str(self.shop.context.build / "bench" / "usher-visitors"), *self.options,
+            *(f"-{name}={value}" for name, value in options.items()), mode]))
+        self.audit(result["buyers"])
+        return result
+
+    def audit(self, buyers: dict[str, int]) -> None:
+        sales = [self.seller.ask("GET", f"/api/shows/{show}/sales") for show in self.seats]
+        months = self.operator.ask("GET", "/api/admin/ledger")["books"][0]["months"]
+        found = {name: sum(each[name] for each in sales)
+                 for name in ("sold", "held", "available", "takings")}
+        found |= {"ledger": sum(each["sales"] for each in months), "paid": buyers["PaidMinor"] / 100}
+        sold = buyers["Seats"]
+        expected = {"sold": sold, "held": 0, "available": sum(self.seats.values()) - sold,
+                    **dict.fromkeys(("takings", "ledger", "paid"), sold * PRICE)}
+        if found != expected:
+            raise BenchError(f"the buyers' tickets call for {expected}, but the shop has {found}")
+
+
+@contextlib.contextmanager
+def stand_in(context: Context, ports: list[int]) -> Iterator[list[str]]:
+    """Gives the options with which a node uses it."""
+    description = context.scratch / "stand-in.json"
+    process = Process([str(STAND_IN_RUNNER), "--root", str(WEB),
+                       str(WEB / "e2e/payments/serveStandIn.ts"), "--", str(context.scratch),
+                       *(f"http://127.0.0.1:{port}/api/payments/webhook" for port in ports)],
+                      context.scratch / "stand-in.log")
+    try:
+        process.wait_until(description.exists)
+        stripe = json.loads(description.read_text())
+        os.environ.update(STRIPE_KEY=stripe["secretKey"],
+                          STRIPE_WEBHOOK_SECRET=stripe["webhookSecret"])
+        yield ["--production", f"--set=payments.stripe_base_url={stripe['url']}",
+               f"--set=payments.stripe_ca_file={context.scratch / 'cert.pem'}",
+               f"--set=payments.stripe_publishable_key={stripe['publishableKey']}",
+               f"--set=payments.calls_per_second={UNLIMITED_CALLS}"]
+    finally:
+        process.stop()
+
+
+@contextlib.contextmanager
+def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, mail: bool = True,
+                 sandbox: bool = False) -> Iterator[Theatre]:
+    """Afterwards, the ledger must agree with Stripe, and each journal must pass `usher verify`."""
+    os.environ["USHER_OPERATOR_TOKEN"] = secrets.token_hex(16)
+    smtp_port = kept_port()
+    with setup.context_of(arguments) as context, contextlib.ExitStack() as running:
+        context.usher_options[:0] = [f"--set={each}" for each in (
+            f"web.folder={WEB / 'dist'}", "server.public_url=https://tickets.example",
+            f"mail.enabled={str(mail).lower()}", f"mail.smtp_url=smtp://127.0.0.1:{smtp_port}",
+            "mail.from=tickets@bench.test", *settings)]
+        shop = Usher(context) if size == 1 else type("Cluster", (UsherCluster,), {"size": size})(context)
+        nodes: list[Usher] = getattr(shop, "nodes", [shop])
+        gateway = (["--set=payments.gateway=sandbox"] if sandbox
+                   else running.enter_context(stand_in(context, shop.ports)))
+        for node in nodes:
+            node.context.usher_options[:0] = gateway
+        usher = str(nodes[0].program)
+        with shop.start(context.scratch):
+            yield Theatre(shop, nodes, [f"-sandbox={sandbox}",
+                                        f"-smtp-port={smtp_port if mail else ''}"])
+            if not sandbox:
+                run_once([usher, "payments", "reconcile", "--node", f"127.0.0.1:{shop.ports[0]}"])
+        for folder in [context.scratch] if size == 1 else context.scratch.glob("node-*"):
+            nodes[0].verify(folder)

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"sync"
+	"time"
+)
+
+// The intervals of the web page.
+const (
+	liveMapPoll = time.Second
+	idleMapPoll = 5 * time.Second
+	resalesPoll = 10 * time.Second
+)
+
+// Buyers are much quicker than people, so that the shop sets the pace.
+const (
+	pollsWhileChoosing = 2
+	timeToPay          = time.Second
+)
+
+// sell lets visitors arrive at a fixed rate, and returns when all have bought or given up.
+func (c *crowd) sell(perSecond float64) {
+	var running sync.WaitGroup
+	start := time.Now()
+	for i, v := range c.visitors {
+		v.waitUntil(start.Add(time.Duration(float64(i) / perSecond * float64(time.Second))))
+		running.Add(1)
+		go func(v *visitor) {
+			defer running.Done()
+			v.openPage()
+			v.pollMap()
+			v.pollResales()
+			v.join()
+			if v.waitForTurn() {
+				v.buy()
+			}
+		}(v)
+	}
+	running.Wait()
+}
+
+func (v *visitor) waitUntil(due time.Time) {
+	v.due = due
+	time.Sleep(time.Until(due))
+}
+
+// The result is false if the show has sold out.
+func (v *visitor) waitForTurn() bool {
+	polls := []struct {
+		last  time.Time
+		usual time.Duration
+		poll  func()
+	}{{v.due, time.Millisecond, v.pollQueue}, {v.due, idleMapPoll, v.pollMap}, {v.due, resalesPoll, v.pollResales}}
+	dueOf := func(i int) time.Time {
+		pace := (time.Duration(v.place.PollInMs) * time.Millisecond).Truncate(polls[i].usual)
+		if pace == 0 {
+			pace = polls[i].usual
+		}
+		return polls[i].last.Add(pace)
+	}
+	for v.place.Status == "waiting" && v.seatMap.Available > 0 {
+		next := 0
+		for i := range polls {
+			if dueOf(i).Before(dueOf(next)) {
+				next = i
+			}
+		}
+		if due := dueOf(next); due.After(v.due) {
+			v.waitUntil(due)
+		}
+		polls[next].poll()
+		polls[next].last = v.due
+	}
+	return v.seatMap.Available > 0
+}
+
+func (v *visitor) buy() {
+	for i := 0; i < pollsWhileChoosing; i++ {
+		v.waitUntil(v.due.Add(liveMapPoll))
+		v.pollMap()
+	}
+	if v.placeOrder(); v.order == "" {
+		return
+	}
+	defer v.proxy.stream(encodeRequest("GET", "/api/events", v.forwardedFor()+"Accept: text/event-stream\r\n", nil))()
+	v.readOrder()
+	v.waitUntil(v.due.Add(timeToPay))
+	v.pay()
+	v.fetchTickets()
+}
