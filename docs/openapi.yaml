@@ -6726,7 +6726,7 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
-            seats_moved, message, resale_cancelled, sale_lost, order_claimed, gift, change_address and address_notice.
+            seats_moved, message, resale_cancelled, sale_lost, handover_lost, order_claimed, gift, change_address and address_notice.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -7712,6 +7712,7 @@ components:
             required: [payeeId, amount]
             properties:
               payeeId: {type: string}
+              accountId: {type: string, description: "The payee's account at Stripe, which has a name and an address."}
               amount: {type: number}
         truncated: {type: boolean, description: "There are more than 10,000 orders with debts, and `advanced` counts only the oldest."}
         books:

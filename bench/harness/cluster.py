@@ -13,7 +13,7 @@ from pathlib import Path
 
 from . import loader
 from .processes import BenchError, kept_port, run_once
-from .systems import ROOT, Context, System, Usher
+from .systems import Context, System, Usher
 
 NODES = 3
 SLOT_DIGITS = slice(8, 12)  # of a ticket's id; the slot decides the shard
@@ -129,25 +129,6 @@ class UsherCluster(System):
     def figure(self, name: str) -> float:
         """Of /metrics, all asked nodes together."""
         return sum(figure(port, name) for port in self.ports)
-
-
-class Balancer(System):
-    """nginx in front of a cluster's nodes, as `./dev cluster` starts it."""
-    name = "balancer"
-
-    def __init__(self, cluster: UsherCluster):
-        super().__init__(cluster.context)
-        self.cluster = cluster
-        self.pid_file: Path | None = None
-
-    def launch(self, folder: Path) -> None:
-        run_once([str(ROOT / "dev"), "balance", str(folder), str(self.port),
-                  *(f"127.0.0.1:{port}" for port in self.cluster.ports)])
-        self.pid_file = folder / "balancer" / "pid"
-
-    def stop(self) -> None:
-        if self.pid_file:
-            os.kill(int(self.pid_file.read_text()), signal.SIGTERM)
 
 
 def figure(port: int, name: str) -> float:

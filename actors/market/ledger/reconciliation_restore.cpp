@@ -4,6 +4,8 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -63,6 +65,31 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
     static_cast<void>(
         co_await clear_order(call.market, adopted->state->clearer(), id, call.deadline()));
   co_return adopted;
+}
+
+// If the reseller is not the holder, the restore has also lost how the ticket got there. The mail
+// has the id of the lost order, so a repeated run sends no second one.
+Task<std::monostate> tell_former_holder(Invocation call, PaymentOrigin resale) {
+  const auto ticket = co_await task_of(call.market.tickets, &TicketService::get,
+                                       resale.resold.value(), call.deadline());
+  if (!ticket && !is(ticket.error(), Rejection::not_found))
+    co_return tl::unexpected{ticket.error()};
+  const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
+  if (!sale) co_return std::monostate{};
+  const auto order =
+      co_await task_of(call.market.orders, &OrderService::get, sale->order, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  const UserId holder = sale->holder.value_or(order->state->buyer);
+  if (holder == resale.books.payee) co_return std::monostate{};
+  const MailId id{resale.order.value().bytes()};
+  const Mail::Command mail = Mail::Queue{
+      {MailKind::handover_lost, holder, resale.resold->hex(), ticket->state->listing.title},
+      {},
+      sale->order};
+  const auto queued =
+      co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
+  if (!queued) co_return tl::unexpected{queued.error()};
+  co_return std::monostate{};
 }
 
 std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& order) {
@@ -174,6 +201,11 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
     outcome.detail += outcome.repaired ? "; its intent is cancelled"
                                        : ", and could not cancel it: " + cancelled->error().why;
     co_return outcome;
+  }
+  // This comes first, because a later run does not return to a payment that is adopted.
+  if (!lost.has_order && record.origin->resold) {
+    const auto told = co_await recovery::tell_former_holder(call, *record.origin);
+    if (!told) co_return tl::unexpected{told.error()};
   }
   const auto order = co_await recovery::adopt(call, scope.mode, lost, may_refund);
   if (!order && !is(order.error(), Rejection::payment_mismatch))

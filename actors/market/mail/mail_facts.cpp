@@ -14,10 +14,14 @@ namespace usher {
 
 namespace {
 
+bool gives_back(MailKind kind) {
+  return kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
+         kind == MailKind::handover_lost;
+}
+
 bool names_a_ticket(MailKind kind) {
   return kind == MailKind::transfer_received || kind == MailKind::transfer_sent ||
-         kind == MailKind::ticket_voided || kind == MailKind::resale_ended ||
-         kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated;
+         kind == MailKind::ticket_voided || kind == MailKind::resale_ended || gives_back(kind);
 }
 
 bool names_a_show(MailKind kind) {
@@ -127,9 +131,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
-  const bool gives_back =
-      request.kind == MailKind::resale_undone || request.kind == MailKind::ticket_reinstated;
-  if (!gives_back || !facts.tickets.empty()) co_return facts;
+  if (!gives_back(request.kind) || !facts.tickets.empty()) co_return facts;
   const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of,
                                      std::get<TicketId>(id), request.to, call.deadline());
   if (!pass && std::holds_alternative<Failure>(pass.error().why))

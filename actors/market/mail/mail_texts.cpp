@@ -26,8 +26,9 @@ class Letter {
   [[nodiscard]] std::string preface() const {
     if (details_.has_lost_account)
       return line(
-                 "The shop has lost your account, with its tickets and listings. Please sign up "
-                 "again, or contact the shop.") +
+                 "Through a technical fault, the shop has lost recent data. That includes your "
+                 "account or your organisation, with its tickets and listings. Set it up again if "
+                 "you still need it, or contact the shop.") +
              '\n';
     if (details_.overtaken == Overtaken::no) return {};
     if (details_.overtaken == Overtaken::by_cancellation)
@@ -124,7 +125,7 @@ class Letter {
 
   [[nodiscard]] std::string url(const std::string& path) const {
     const bool is_private = !path.empty() && path == details_.guest_page;
-    return '\n' + details_.public_url + path + '\n' +
+    return '\n' + details_.public_url + (details_.has_lost_account ? "/" : path) + '\n' +
            (is_private
                 ? '\n' + line("This link opens your order without an account. Keep it private.")
                 : "");
@@ -281,11 +282,12 @@ MailText Letter::text() const {
                    "card is closed, contact the shop.") +
                   order_link()};
     case MailKind::payout_reversed:
-      return {say("Payout taken back"),
-              line("{amount} of a payout has been taken back from your Stripe account.\nThis "
-                   "happens when a sale is refunded or charged back after it was paid out. Your "
-                   "sales and your balance are here:") +
-                  url(sales_page())};
+      return {
+          say("Payout taken back"),
+          line("{amount} of a payout has been taken back from your Stripe account.\nThis happens "
+               "when a sale is refunded, charged back or undone after it was paid out. After a "
+               "technical fault, an early payout may also be held again until its usual date.") +
+              url(sales_page())};
     case MailKind::show_cancelled:
       return cancellation();
     case MailKind::resale_cancelled:
@@ -345,6 +347,12 @@ MailText Letter::text() const {
                    "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
                    "may have changed.") +
                   attachment() + wallet_link()};
+    case MailKind::handover_lost:
+      return {
+          say("Your ticket is back: {title}"),
+          line("The shop had a technical fault, and has lost that you passed on your ticket for "
+               "\"{name}\".\nThe ticket is yours again. If it was a gift, please give it again.") +
+              attachment() + wallet_link()};
     case MailKind::ticket_reinstated:
       return {say("Your ticket is valid again: {title}"),
               line("The bank has reversed the chargeback that voided your ticket for "
@@ -361,15 +369,16 @@ MailText Letter::text() const {
       return {
           say("Payment returned: {title}"),
           line("The shop had a technical fault and lost your order for \"{name}\". Its tickets are "
-               "not valid. If you have resold one, that sale is undone, and its proceeds are taken "
-               "back.\n{amount} will be refunded to the card that you paid with. If you have "
-               "disputed the payment, your bank decides first.\nYou can order again:") +
+               "not valid, also if you have passed them on.\n{amount} will be refunded to the card "
+               "that you paid with. With any earlier refunds, that is all that you paid. If you "
+               "have disputed the payment, your bank decides first.\nThis is on sale now:") +
               url("/")};
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),
-              line("The shop had a technical fault and lost an order for \"{name}\".\nIts buyer "
-                   "gets {amount} back, and you do not keep the proceeds. Its tickets are not "
-                   "valid, and can be sold again.") +
+              line("The shop had a technical fault and lost an order for \"{name}\". Its tickets "
+                   "are not valid.\nIts buyer gets {amount} back. If it was a resale, the ticket's "
+                   "first buyer is refunded in full too.\nYou do not keep the proceeds. If you "
+                   "have received them already, you owe them to the shop.") +
                   url(sales_page())};
     case MailKind::order_claimed:
       return {say("Your order was added to an account: {title}"),

@@ -219,7 +219,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
     if (!again || again->email != recipient->email || again->guest != recipient->guest)
       co_return failed_with(Failure::unavailable);
   }
-  if (request.kind == MailKind::ticket_reinstated && facts->overtaken == Overtaken::otherwise)
+  if ((request.kind == MailKind::ticket_reinstated || request.kind == MailKind::handover_lost) &&
+      facts->overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
   if (request.kind == MailKind::message && !facts->message)
     co_return finished(MailOutcome::obsolete);

@@ -5,6 +5,7 @@
 
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/payment_service.hpp"
 
 namespace usher::http {
 
@@ -39,8 +40,13 @@ Task<LedgerOverview> read_overview(Invocation call, bool was_restored) {
     overview.restored_at = treasury->state->restored_at;
     const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees);
     if (!payees) co_return tl::unexpected{payees.error()};
-    for (const PayeeBalance& each : *payees)
-      if (each.payable > Money{}) overview.overpaid[each.payee] = each.payable;
+    for (const PayeeBalance& each : *payees) {
+      if (each.payable <= Money{}) continue;
+      overview.overpaid[each.payee] = each.payable;
+      const auto account = co_await task_of(call.market.payments, &PaymentService::payout_account,
+                                            each.payee, call.deadline());
+      if (account) overview.gateway_accounts[each.payee] = account->id;
+    }
   }
 
   const std::optional<UserId> whole_shop;

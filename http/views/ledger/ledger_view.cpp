@@ -193,6 +193,8 @@ std::string overview_json(const LedgerOverview& overview, const Currency& curren
       json.key("overpaid").begin_array();
       for (const auto& [payee, amount] : overview.overpaid) {
         write_money(json.begin_object().field("payeeId", payee.text), "amount", amount, currency);
+        if (overview.gateway_accounts.contains(payee))
+          json.field("accountId", overview.gateway_accounts.at(payee));
         json.end_object();
       }
       json.end_array();

@@ -227,7 +227,7 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
   await restore();
   await recover(shop);
   await expect.poll(() => [lost.kept(), account.balance]).toEqual([0, 1900]);
-  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ overpaid: [{ amount: 19 }], books: [{ due: 0, debts: 19 }] });
+  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ overpaid: [{ amount: 19, accountId: account.id }], books: [{ due: 0, debts: 19 }] });
   await shop.operator.ok('POST', '/api/admin/payouts');
   expect(account.balance).toBe(0);
   await expectBooksAgree(shop);
@@ -454,9 +454,32 @@ test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller
   await restore();
   await recover(shop);
   await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
-  expect((await inbox.take(sellerAddress, /^Sale undone/)).text).toContain('lost your account');
+  expect((await inbox.take(sellerAddress, /^Sale undone/)).text).toContain('includes your account');
   expect((await inbox.take(resellerAddress, /^Resale undone/)).text).not.toContain('yours again');
   if (mode === 'held') for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
+});
+
+test('a lost gift that was resold returns to its giver, and a payout that has reached the bank is collected later', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { first, second, buy, resell, release, afterPayouts } = await Parties.gather(shop);
+  const giver = { ...first, caller: await shop.person(), orders: [] };
+  const bought = await buy(giver);
+  await release();
+  const restore = await shop.backUp();
+  await giver.caller.ok('POST', `/api/tickets/${bought.ticketId}/transfer`, { email: await addressOf(first) });
+  await resell(bought);
+  await release();
+  await expect.poll(afterPayouts).toEqual([5700, -6000, 9500, 800]);
+  shop.stripe.ledger.payOut(first.account);
+  await restore();
+  await recover(shop);
+  expect((await inbox.take(await addressOf(giver), /^Your ticket is back/)).text).toContain('give it again');
+  await inbox.take(await addressOf(first), /^Resale undone/);
+  await inbox.take(await addressOf(second), /^Payment returned/);
+  await expect.poll(afterPayouts).toEqual([5700, 0, 9500, -5200]);
+  shop.stripe.ledger.topUp(first.account, 5700);
+  await expect.poll(afterPayouts).toEqual([0, 0, 9500, 500]);
 });
 
 test('without payouts a seller hears of a lost sale, and mail to someone without an address is listed as failed', async () => {

@@ -35,6 +35,7 @@ std::string_view name_of(MailKind kind) {
                                 "message",
                                 "resale_cancelled",
                                 "sale_lost",
+                                "handover_lost",
                                 "order_claimed",
                                 "gift",
                                 "change_address",

@@ -50,6 +50,7 @@ enum class MailKind : std::uint8_t {
   message,  // to a holder, from the seller: order id, title, quantity (the message's number)
   resale_cancelled,  // to the reseller: show id, title, amount
   sale_lost,         // to the payee of an order that a restore has lost: order id, title, amount
+  handover_lost,     // to the holder in a restored backup, with the PDF: ticket id, title
   // These go to the mail's own address.
   order_claimed,   // to the guest; `to` is the account: order id, title
   gift,            // `to` is the giver: gift id, title, quantity
@@ -79,7 +80,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
 [[nodiscard]] constexpr bool delivers_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
-         kind == MailKind::seats_moved;
+         kind == MailKind::seats_moved || kind == MailKind::handover_lost;
 }
 
 [[nodiscard]] constexpr bool carries_tickets(MailKind kind) {

@@ -69,7 +69,7 @@ test('the result is after Stripe’s fees, and test money has its own books', as
 test('a restore that awaits reconciliation, and books that are not opened yet, are announced', async () => {
   hasLedger({ restoredAt: at, hasUnopenedBooks: true });
   open();
-  expect(await screen.findByRole('alert')).toHaveTextContent(`No money moves until the shop is reconciledA backup was restored on ${time}`);
+  expect(await screen.findByRole('alert')).toHaveTextContent(`Refunds and payouts wait until the shop is reconciledA backup was restored on ${time}`);
   await screen.findByText(/^Payments from before the upgrade/);
 });
 
@@ -77,7 +77,7 @@ test('during an upgrade the ledger says why it is missing, and claims no empty l
   answer(server, 'GET /api/admin/ledger', {}, 503);
   open();
   await screen.findByText(/opens once every node runs the new release/);
-  expect(screen.queryByText(/Nobody is owed money/)).not.toBeInTheDocument();
+  expect(screen.queryByText(/No order has a debt/)).not.toBeInTheDocument();
 });
 
 test('a debt is paid from the shop’s money only after a confirmation, and once although the answer is lost', async () => {
@@ -90,7 +90,7 @@ test('a debt is paid from the shop’s money only after a confirmation, and once
   await screen.findByText('The buyer is owed $100.00. The refund waits for the payee’s money. The payee owes $95.00.');
   expect(await propose(/^Pay from the shop’s money/)).toHaveTextContent('Pay the buyer $100.00 now?');
   await agree();
-  await screen.findByText(/^Nobody is owed money/);
+  await screen.findByText(/^No order has a debt/);
   screen.getByText('Payment was ordered for 1 order.');
   expect(posted()[0]).toEqual([path, { instruction: 'pay', reason: 'Agreed' }, 'Bearer secret']);
   expect(new Set(server.requests('POST').map(({ headers }) => headers.get('Idempotency-Key'))).size).toBe(1);

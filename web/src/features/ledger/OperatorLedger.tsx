@@ -42,8 +42,8 @@ export function LedgerNotices({ token }: { token: string }): ReactNode {
   return (
     <>
       {restoredAt && (
-        <Notice tone="bad" title="No money moves until the shop is reconciled">
-          {`A backup was restored on ${formatDateTime(new Date(restoredAt))}. Refunds and payouts wait until “usher payments reconcile --original-stopped” has compared the shop with Stripe.`}
+        <Notice tone="bad" title="Refunds and payouts wait until the shop is reconciled">
+          {`A backup was restored on ${formatDateTime(new Date(restoredAt))}. Run “usher payments reconcile --original-stopped” to compare the shop with Stripe.`}
         </Notice>
       )}
       {held.some(({ nearsLimit }) => nearsLimit) && (
@@ -65,9 +65,10 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
         <Unavailable error={failureReason} />
         {ledger?.hasUnopenedBooks && <Notice tone="wait">Payments from before the upgrade are still being entered. The balances include them, but the lists below do not yet.</Notice>}
         {ledger?.truncated && <Notice>There are so many debts that the advanced amount counts only the oldest.</Notice>}
-        {ledger?.overpaid?.map(({ payeeId, amount }) => (
+        {ledger?.overpaid?.map(({ payeeId, accountId, amount }) => (
           <Notice key={payeeId} tone="wait" title={`Payee\u00a0${payeeId}`}>
-            {`This payee owes ${money(amount, currency)} of a payout for sales that the restored backup does not have. Payout runs collect it. If you released money early after the backup, repeat that first.`}
+            {`This payee owes ${money(amount, currency)} of a payout for sales or releases that the restored backup does not have. Payout runs collect it as far as their Stripe balance allows. If you released money early after the backup, repeat that first.`}
+            {accountId && ` Stripe’s dashboard has their name and address under ${accountId}.`}
           </Notice>
         ))}
         {ledger?.books.map((books) => <Books key={books.mode} books={books} />)}

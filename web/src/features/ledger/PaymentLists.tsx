@@ -42,7 +42,7 @@ export function Debts({ token }: { token: string }): ReactNode {
     decisions: [...(isPayable(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
     amount: debt.owed,
   });
-  return <PaymentList title="Debts and orders under review" none="Nobody is owed money, and no order needs a review." pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
+  return <PaymentList title="Debts and orders under review" none="No order has a debt or needs a review." pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
 }
 
 export function Disputes({ token }: { token: string }): ReactNode {

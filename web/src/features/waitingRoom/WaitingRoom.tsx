@@ -81,6 +81,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     return (
       <>
         {place.expiresAt && <Notice tone="good" title={t`It is your turn`}>{t`You can order until ${{ time: formatSoon(new Date(place.expiresAt)) }}.`}</Notice>}
+        {place.expiresAt && isVisitor && <p>{t`Signing in would cost your turn. You can add your order to an account afterwards.`}</p>}
         {children}
       </>
     );
