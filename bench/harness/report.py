@@ -1,7 +1,7 @@
 """The results as Markdown with SVG plots, from the JSON that `bench/run` writes."""
 from pathlib import Path
 
-from . import loader, svg
+from . import svg
 from .statistics import median_of, ratios, spread, values_of
 from .workloads import BY_NAME
 
@@ -93,18 +93,6 @@ def stolen_line(share: float) -> str:
     line = f"The machine's host kept {share:.0%} of the processor time that was wanted."
     return line + (" **So these figures are disturbed**, most of all those of several processes "
                    "that wait for each other." if share > STOLEN_SHARE_MAX else "")
-
-
-def noticed_head(what: str) -> str:
-    """Of a table of what clients notice while something happens."""
-    return (f"| {what} | took, s | done | failed | p50 ms | p99 ms | longest ms |\n"
-            "|---|--:|--:|--:|--:|--:|--:|")
-
-
-def noticed_row(name: str, took: float, load: dict) -> str:
-    times, statuses = load["latency_ms"], load["statuses"]
-    return (f"| {name} | {took:.1f} | {statuses.get('200', 0):,} | {loader.failed(load):,} | "
-            + " | ".join(f"{times[share]:,.0f}" for share in ("p50", "p99", "max")) + " |")
 
 
 def machine_lines(document: dict) -> list[str]:

@@ -575,6 +575,20 @@ TEST_CASE("after a late win, the refund for a relisted ticket does not name a vo
   CHECK(sale.paid().refunds.at(0).tickets == std::vector{seat(0)});
 }
 
+TEST_CASE("a refund that also pays for a relisted ticket names it, for a restored order") {
+  Sale sale{Payouts::none, {6'000, 4'000}};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  auto relisting = sale.request({seat(0)}, true);
+  relisting.only_relists = true;
+  sale.run(relisting);
+  sale.dispute_is(Dispute::Status::won, 10'000);
+  sale.run(Order::Reinstate{seat(1)});
+  sale.refund_is(Refund::Status::failed);
+  sale.run(sale.request({seat(1)}, true));
+  CHECK(sale.paid().refunds.back().amount.minor == 10'000);
+  CHECK(sale.paid().refunds.back().tickets == std::vector{seat(1), seat(0)});
+}
+
 TEST_CASE("a ticket that was voided during a lost dispute stays void after a late win") {
   Sale sale{Payouts::direct};
   sale.dispute_is(Dispute::Status::lost, 10'000);

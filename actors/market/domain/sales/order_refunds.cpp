@@ -239,7 +239,7 @@ bool reaches_resold_prices(const OrderChange& change, const Refund& refund) {
 }
 
 // Sets the refund's tickets and amount. It also pays what earlier refunds have left owed.
-// Returns the price of the tickets that it names.
+// Returns the price of the requested tickets.
 Money choose_tickets(const Order::State& order, const Order::Payment& payment,
                      const Order::RequestRefund& request, Refund& refund) {
   const Money debt = request.by_holder ? Money{} : unsent_debt(order, payment);
@@ -260,6 +260,13 @@ Money choose_tickets(const Order::State& order, const Order::Payment& payment,
   if (payment.counter() && !request.tickets.empty()) refund.amount = prices;
   refund.amount = std::min(refund.amount, refundable(order, payment));
   if (refund.tickets.empty() && payment.books) refund.attempt = 1;
+  if (debt == Money{} || !payment.books || payment.counter()) return prices;
+  // A restored order must take back the tickets of the debt too. A request promises the whole price
+  // of each ticket that it names, and less may be owed for a resold one.
+  for (const LineItem& item : order.items())
+    if (has_left_unnamed(order, payment, item.ticket) && !is_covered(payment, item.ticket) &&
+        !refund.names(item.ticket) && (refund.attempt || !order.find_resale(item.ticket)))
+      refund.tickets.push_back(item.ticket);
   return prices;
 }
 

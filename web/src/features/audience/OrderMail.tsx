@@ -29,6 +29,7 @@ const kindNames = (): Record<string, string> => ({
   voided: t`Tickets voided`,
   ticket_voided: t`Tickets voided`,
   order_claimed: t`Added to an account`,
+  handover_lost: t`Tickets`,
 });
 
 const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);
