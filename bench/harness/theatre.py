@@ -52,7 +52,8 @@ class Theatre:
         months = self.operator.ask("GET", "/api/admin/ledger")["books"][0]["months"]
         found = {name: sum(each[name] for each in sales)
                  for name in ("sold", "held", "available", "takings")}
-        found |= {"ledger": sum(each["sales"] for each in months), "paid": buyers["PaidMinor"] / 100}
+        found |= {"ledger": sum(each["sales"] for each in months),
+                  "paid": buyers["PaidMinor"] / 100}
         sold = buyers["Seats"]
         expected = {"sold": sold, "held": 0, "available": sum(self.seats.values()) - sold,
                     **dict.fromkeys(("takings", "ledger", "paid"), sold * PRICE)}
@@ -92,7 +93,8 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
             f"web.folder={WEB / 'dist'}", "server.public_url=https://tickets.example",
             f"mail.enabled={str(mail).lower()}", f"mail.smtp_url=smtp://127.0.0.1:{smtp_port}",
             "mail.from=tickets@bench.test", *settings)]
-        shop = Usher(context) if size == 1 else type("Cluster", (UsherCluster,), {"size": size})(context)
+        kind = Usher if size == 1 else type("Cluster", (UsherCluster,), {"size": size})
+        shop = kind(context)
         nodes: list[Usher] = getattr(shop, "nodes", [shop])
         gateway = (["--set=payments.gateway=sandbox"] if sandbox
                    else running.enter_context(stand_in(context, shop.ports)))

@@ -26,7 +26,8 @@ class Mails(ShopCase):
         wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 2}]}
 
         def count(node, name):
-            return float(node.get("/metrics", OPERATOR).text.split(f"\nusher_mail_{name} ")[1].split()[0])
+            metrics = node.get("/metrics", OPERATOR).text
+            return float(metrics.split(f"\nusher_mail_{name} ")[1].split()[0])
 
         orders = [self.buy(buyer, **wanted) for _ in range(4)]
         self.drain()

@@ -7,7 +7,25 @@
 #include <asio/post.hpp>
 #include <utility>
 
+#include "base/log/log.hpp"
+
 namespace usher {
+
+namespace {
+
+// Empty on failure. An exception would end the process, because this runs on a pool's thread.
+std::string rendered(const Printout& content) {
+  try {
+    const auto* document = std::get_if<PrintedDocument>(&content);
+    return document ? document_pdf(*document)
+                    : ticket_pdf(std::get<std::vector<PrintedTicket>>(content));
+  } catch (const std::exception& error) {
+    log::warn("a PDF could not be made", {{"why", error.what()}});
+    return {};
+  }
+}
+
+}  // namespace
 
 void become_mail_thread(const char* name) {
   constexpr int niceness = 10;
@@ -36,9 +54,7 @@ void PrinterPool::print_next() {
   const Job job = waiting_.next().value();
   lock.unlock();
   if (is_stopping_) return job.done(failed_with(Failure::unavailable));
-  const auto* document = std::get_if<PrintedDocument>(&job.content);
-  std::string pdf = document ? document_pdf(*document)
-                             : ticket_pdf(std::get<std::vector<PrintedTicket>>(job.content));
+  std::string pdf = rendered(job.content);
   if (pdf.empty()) return job.done(failed_with(Failure::unavailable));
   job.done(std::move(pdf));
 }
