@@ -17,6 +17,7 @@ from .systems import ROOT, Context, System, Usher
 WEB = ROOT / "web"
 STAND_IN_RUNNER = WEB / "node_modules/.bin/vite-node"
 UNLIMITED_CALLS = 1_000_000
+WEBHOOKS_PER_SECOND_MAX = 2_000  # They all come from one address.
 
 
 class Theatre:
@@ -92,7 +93,8 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
         context.usher_options[:0] = [f"--set={each}" for each in (
             f"web.folder={WEB / 'dist'}", "server.public_url=https://tickets.example",
             f"mail.enabled={str(mail).lower()}", f"mail.smtp_url=smtp://127.0.0.1:{smtp_port}",
-            "mail.from=tickets@bench.test", *settings)]
+            "mail.from=tickets@bench.test",
+            f"rate.requests_per_second_per_client={WEBHOOKS_PER_SECOND_MAX}", *settings)]
         kind = Usher if size == 1 else type("Cluster", (UsherCluster,), {"size": size})
         shop = kind(context)
         nodes: list[Usher] = getattr(shop, "nodes", [shop])
