@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"runtime/debug"
 	"strings"
 	"time"
 )
@@ -66,6 +67,7 @@ func newCrowd() *crowd {
 
 func main() {
 	flag.Parse()
+	debug.SetGCPercent(200) // A collection scans the stack of every visitor, and delays them.
 	c, result, before := newCrowd(), object{}, cpuSeconds()
 	switch flag.Arg(0) {
 	case "sale":

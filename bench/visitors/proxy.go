@@ -2,11 +2,12 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net"
-	"net/http"
+	"strconv"
 	"time"
 )
 
@@ -34,22 +35,21 @@ func newProxy(ports []string) *proxy {
 	return p
 }
 
-// exchange returns the status. It keeps the body only if `keep` is set or the request has failed.
-func (p *proxy) exchange(request []byte, keep bool) (int, []byte) {
+// exchange returns the status and the first `keep` bytes of the body, or all of it after a failure.
+func (p *proxy) exchange(request []byte, keep int) (int, []byte) {
 	c := <-p.idle
 	defer func() { p.idle <- c }()
 	response := c.send(request)
-	var body []byte
-	if keep || response.StatusCode >= 400 {
-		body = make([]byte, response.ContentLength)
-		must(io.ReadFull(response.Body, body))
-	} else {
-		must(c.reader.Discard(int(response.ContentLength)))
+	if keep > response.length || response.status >= 400 {
+		keep = response.length
 	}
-	if response.Close {
+	body := make([]byte, keep)
+	must(io.ReadFull(c.reader, body))
+	must(c.reader.Discard(response.length - keep))
+	if response.closes {
 		c.close()
 	}
-	return response.StatusCode, body
+	return response.status, body
 }
 
 // stream reads events on a connection of its own, until the result is called.
@@ -57,14 +57,14 @@ func (p *proxy) stream(request []byte) (end func()) {
 	next := <-p.idle
 	c := &connection{address: next.address}
 	p.idle <- next
-	if status := c.send(request).StatusCode; status != http.StatusOK {
+	if status := c.send(request).status; status != 200 {
 		fail("an event stream got %d", status)
 	}
 	go io.Copy(io.Discard, c.socket)
 	return c.close
 }
 
-func (c *connection) send(request []byte) *http.Response {
+func (c *connection) send(request []byte) head {
 	isReused := c.socket != nil
 	if !isReused {
 		c.socket = must(net.Dial("tcp", c.address))
@@ -80,7 +80,28 @@ func (c *connection) send(request []byte) *http.Response {
 		return c.send(request)
 	}
 	check(err)
-	return must(http.ReadResponse(c.reader, nil))
+	return c.readHead()
+}
+
+type head struct {
+	status, length int
+	closes         bool
+}
+
+// net/http takes about as long to read the headers as the shop takes for a whole poll.
+func (c *connection) readHead() (h head) {
+	for line := must(c.reader.ReadSlice('\n')); len(line) > 2; line = must(c.reader.ReadSlice('\n')) {
+		name, value, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" "))
+		switch string(name) {
+		case "HTTP/1.1":
+			h.status = must(strconv.Atoi(string(value[:3])))
+		case "Content-Length:":
+			h.length = must(strconv.Atoi(string(value)))
+		case "Connection:":
+			h.closes = string(value) == "close"
+		}
+	}
+	return h
 }
 
 func (c *connection) close() {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"math"
 	"regexp"
 	"time"
 )
@@ -52,7 +53,7 @@ func (v *visitor) once(key string) string {
 	return fmt.Sprintf("%sIdempotency-Key: %s-%d-%d\r\n", v.credentials(), key, v.number, v.party)
 }
 
-func (v *visitor) try(kind, method, path, headers string, body any, keep bool) (int, []byte) {
+func (v *visitor) try(kind, method, path, headers string, body any, keep int) (int, []byte) {
 	status, reply := v.proxy.exchange(encodeRequest(method, path, v.forwardedFor()+headers, body), keep)
 	now := time.Now()
 	v.latencies.add(kind, now.Sub(v.due))
@@ -62,7 +63,11 @@ func (v *visitor) try(kind, method, path, headers string, body any, keep bool) (
 
 // `into` is nil, a *[]byte, or takes the JSON.
 func (v *visitor) ask(kind, method, path, headers string, body, into any) {
-	status, reply := v.try(kind, method, path, headers, body, into != nil)
+	keep := 0
+	if into != nil {
+		keep = math.MaxInt
+	}
+	status, reply := v.try(kind, method, path, headers, body, keep)
 	if status >= 300 {
 		fail("%s %s got %d %s", method, path, status, reply)
 	}
@@ -112,13 +117,14 @@ func (v *visitor) pollQueue() {
 }
 
 func (v *visitor) pollMap() {
-	var reply []byte
-	v.ask("map", "GET", "/api/shows/"+v.show+"/availability?since="+v.seatMap.Cursor, "", nil, &reply)
-	// Parsing the bitmap would take longer than the shop needs to send it.
-	if counts, _, found := bytes.Cut(reply, []byte(`,"free":`)); found {
-		reply = append(counts, '}')
+	// The counts come first. Parsing the bitmap would take longer than the shop needs to send it.
+	const countsBytesMax = 256
+	status, reply := v.try("map", "GET", "/api/shows/"+v.show+"/availability?since="+v.seatMap.Cursor, "", nil, countsBytesMax)
+	counts, _, found := bytes.Cut(reply, []byte(`,"categories":`))
+	if !found {
+		fail("a poll of the map got %d %s", status, reply)
 	}
-	check(json.Unmarshal(reply, &v.seatMap))
+	check(json.Unmarshal(append(counts, '}'), &v.seatMap))
 }
 
 func (v *visitor) pollResales() {
@@ -130,7 +136,7 @@ func (v *visitor) placeOrder() {
 	for ; v.party > 0; v.party-- {
 		status, reply := v.try("order", "POST", "/api/guests/orders", v.once("order"), object{
 			"showId": v.show, "name": "Guest", "email": v.email(),
-			"items": []object{{"category": *category, "quantity": v.party}}}, true)
+			"items": []object{{"category": *category, "quantity": v.party}}}, math.MaxInt)
 		if status < 300 {
 			var placed struct{ OrderID, Token string }
 			check(json.Unmarshal(reply, &placed))
