@@ -23,6 +23,8 @@ func (l *latencies) add(kind string, latency time.Duration) {
 }
 
 func (l *latencies) summary() map[string]object {
+	l.Lock()
+	defer l.Unlock()
 	result := map[string]object{}
 	for kind, all := range l.byKind {
 		sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })

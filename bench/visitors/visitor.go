@@ -144,7 +144,7 @@ func (v *visitor) placeOrder() {
 			return
 		}
 		if !bytes.Contains(reply, []byte("sold_out")) && !bytes.Contains(reply, []byte("no_seats_together")) {
-			fail("an order got %d %s", status, reply)
+			fail("an order got %d %s; latency so far: %v", status, reply, v.latencies.summary())
 		}
 	}
 }
