@@ -125,20 +125,16 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
   search.page.client = client_key(request.client);
   Request asked;  // what the page goes on with
   asked.query = {{"sort", "-created"}};
-  auto asking_shows = first_shows(context, request);
-  const auto shows = co_await std::move(asking_shows);
-  // The list asks every shard, and the page of one show or production does not have it.
-  Answered<Page<TicketRow>> page = failed_with(Failure::unavailable);
-  if (!shows || shows->name == "shows") {
-    auto reading =
-        result_of(context.market.tickets, &TicketService::tickets_for_sale, std::move(search));
-    page = co_await std::move(reading);
-  }
+  auto reading =
+      result_of(context.market.tickets, &TicketService::tickets_for_sale, std::move(search));
+  const auto page = co_await std::move(reading);
 
   // When nobody knows who asks, the page says nothing of it, and finds out with its first request.
   auto asking_who = current_session(context, request);
   const auto session = co_await std::move(asking_who);
 
+  auto asking_shows = first_shows(context, request);
+  const auto shows = co_await std::move(asking_shows);
   auto asking_brand = result_of(context.market.identity.brand(context.call_by({})));
   const auto brand = co_await std::move(asking_brand);
 
