@@ -26,6 +26,7 @@ cairo_status_t append_bytes(void* pdf, const unsigned char* bytes, unsigned size
 struct ShapedText {
   Owned<PangoLayout, g_object_unref> layout;
   int height = 0;
+  bool overflows = false;  // its box, as stacked accents can
 };
 
 ShapedText shape(cairo_t* page, const std::string& text, Box box, Style style) {
@@ -47,7 +48,9 @@ ShapedText shape(cairo_t* page, const std::string& text, Box box, Style style) {
     pango_layout_get_pixel_size(layout.get(), nullptr, &height);
     style.size *= 0.85;
   } while (height > box.height && style.size >= font_size_min);
-  return {std::move(layout), height};
+  PangoRectangle ink{};
+  pango_layout_get_pixel_extents(layout.get(), &ink, nullptr);
+  return {std::move(layout), height, ink.y < 0 || ink.y + ink.height > box.height};
 }
 
 // The tickets of a show share most of their texts. Pango's objects must stay on their thread.
@@ -64,10 +67,12 @@ const ShapedText& shaped(cairo_t* page, const std::string& text, Box box, Style 
 }  // namespace
 
 double draw_text(cairo_t* page, const std::string& text, Box box, Style style) {
-  const auto& [layout, height] = shaped(page, text, box, style);
+  const auto& [layout, height, overflows] = shaped(page, text, box, style);
   cairo_save(page);
-  cairo_rectangle(page, 0, box.y, page_width, box.height);
-  cairo_clip(page);
+  if (overflows) {
+    cairo_rectangle(page, 0, box.y, page_width, box.height);
+    cairo_clip(page);
+  }
   cairo_set_source_rgb(page, style.grey, style.grey, style.grey);
   cairo_move_to(page, box.x, box.y);
   pango_cairo_show_layout(page, layout.get());
