@@ -103,10 +103,11 @@ std::string to_decimal(Money money, const Currency& currency) {
   std::string digits = std::to_string(magnitude);
   const auto decimals = static_cast<std::size_t>(currency.decimals);
   if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
-  std::string fraction = digits.substr(digits.size() - decimals);
-  digits.resize(digits.size() - decimals);
-  fraction.resize(fraction.find_last_not_of('0') + 1);  // npos + 1 is 0: nothing but zeros
-  return (negative ? "-" : "") + digits + (fraction.empty() ? "" : "." + fraction);
+  digits.insert(digits.size() - decimals, 1, '.');
+  while (digits.back() == '0') digits.pop_back();
+  if (digits.back() == '.') digits.pop_back();
+  if (negative) digits.insert(0, 1, '-');
+  return digits;
 }
 
 }  // namespace usher

@@ -57,16 +57,21 @@ class AdditionsWriter {
   }
   template <class T>
   void write(ByteWriter& out, const std::vector<T>& values) const {
-    for (std::size_t i = 0; i < values.size(); ++i) write_entry(out, i, bytes_of(values[i]));
+    for (std::size_t i = 0; i < values.size(); ++i) write_entry(out, i, values[i]);
   }
   template <PlainStruct T>
   void write(ByteWriter& out, const T& value) const {
     std::size_t i = 0;
-    visit_members(value,
-                  [&](const auto&... each) { (write_entry(out, i++, bytes_of(each)), ...); });
+    visit_members(value, [&](const auto&... each) { (write_entry(out, i++, each), ...); });
   }
-  static void write_entry(ByteWriter& out, std::size_t position, std::string_view bytes) {
-    if (!bytes.empty()) out.varint(position).text(bytes);
+  template <class T>
+  void write_entry(ByteWriter& out, std::size_t position, const T& value) const {
+    if constexpr (has_added_fields<T>) {
+      if constexpr (requires { value.has_value(); })
+        if (!value.has_value()) return;
+      if (const std::string bytes = bytes_of(value); !bytes.empty())
+        out.varint(position).text(bytes);
+    }
   }
 
   std::uint16_t version_;

@@ -208,11 +208,12 @@ std::string write_versioned_state(const State& state) {
 }
 template <class State>
 tl::expected<State, CodecError> read_versioned_state(std::string_view bytes) {
-  if (bytes.empty()) return tl::unexpected{CodecError::malformed};
-  State state{};
-  const auto schema = static_cast<std::uint8_t>(bytes.front());
-  if (const auto error = get_versioned(schema, bytes.substr(1), state))
-    return tl::unexpected{*error};
+  tl::expected<State, CodecError> state{tl::in_place};  // the only result, so it is never moved
+  if (bytes.empty())
+    state = tl::unexpected{CodecError::malformed};
+  else if (const auto error =
+               get_versioned(static_cast<std::uint8_t>(bytes.front()), bytes.substr(1), *state))
+    state = tl::unexpected{*error};
   return state;
 }
 
