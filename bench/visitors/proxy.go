@@ -52,18 +52,6 @@ func (p *proxy) exchange(request []byte, keep int) (int, []byte) {
 	return response.status, body
 }
 
-// stream reads events on a connection of its own, until the result is called.
-func (p *proxy) stream(request []byte) (end func()) {
-	next := <-p.idle
-	c := &connection{address: next.address}
-	p.idle <- next
-	if status := c.send(request).status; status != 200 {
-		fail("an event stream got %d", status)
-	}
-	go io.Copy(io.Discard, c.socket)
-	return c.close
-}
-
 func (c *connection) send(request []byte) head {
 	isReused := c.socket != nil
 	if !isReused {

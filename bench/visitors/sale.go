@@ -10,6 +10,8 @@ const (
 	liveMapPoll = time.Second
 	idleMapPoll = 5 * time.Second
 	resalesPoll = 10 * time.Second
+
+	queuePollsPerMapPoll = 4
 )
 
 // Buyers are much quicker than people, so that the shop sets the pace.
@@ -49,10 +51,15 @@ func (v *visitor) waitForTurn() bool {
 	polls := []struct {
 		last  time.Time
 		usual time.Duration
+		every int // polls of the queue
 		poll  func()
-	}{{v.due, time.Millisecond, v.pollQueue}, {v.due, idleMapPoll, v.pollMap}, {v.due, resalesPoll, v.pollResales}}
+	}{
+		{v.due, time.Millisecond, 1, v.pollQueue},
+		{v.due, idleMapPoll, queuePollsPerMapPoll, v.pollMap},
+		{v.due, resalesPoll, queuePollsPerMapPoll, v.pollResales},
+	}
 	dueOf := func(i int) time.Time {
-		pace := (time.Duration(v.place.PollInMs) * time.Millisecond).Truncate(polls[i].usual)
+		pace := (time.Duration(polls[i].every*v.place.PollInMs) * time.Millisecond).Truncate(polls[i].usual)
 		if pace == 0 {
 			pace = polls[i].usual
 		}
@@ -79,10 +86,10 @@ func (v *visitor) buy() {
 		v.waitUntil(v.due.Add(liveMapPoll))
 		v.pollMap()
 	}
+	v.pollQueue() // The page keeps its turn by polling.
 	if v.placeOrder(); v.order == "" {
 		return
 	}
-	defer v.proxy.stream(encodeRequest("GET", "/api/events", v.forwardedFor()+"Accept: text/event-stream\r\n", nil))()
 	v.readOrder()
 	v.waitUntil(v.due.Add(timeToPay))
 	v.pay()

@@ -28,13 +28,17 @@ test('a visitor in line keeps no event stream, and polls the map at the pace of 
 
   openPage(`/shows/${id}`, server);
   await screen.findByText('You are number 9,000 in line');
-  expect(await pollsWithin(29_000)).toEqual([false, false]);
+  expect(await pollsWithin(119_000)).toEqual([false, false]);
   expect(streams()).toBe(0);
   expect(await pollsWithin(1_000)).toEqual([true, true]);
   answer(server, `GET ${path}/queue`, { status: 'admitted', pollInMs: 2_000 });
   await pollsWithin(30_000);
   await expect.poll(() => screen.queryByText(/in line/)).toBeNull();
   expect(await pollsWithin(2_000)).toEqual([true, false]);
+  act(() => navigate(`/orders/${id}`));
+  await expect.poll(() => server.requests(`GET /api/orders/${id}`).length).toBeGreaterThan(0);
+  await pollsWithin(1_000);
+  expect(streams()).toBe(0);
   act(() => navigate('/'));
   await expect.poll(streams).toBe(1);
 });

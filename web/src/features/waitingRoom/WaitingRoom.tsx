@@ -18,6 +18,7 @@ type Place = components['schemas']['QueuePlace'];
 
 const joined_name = 'usher:queued';
 const retry_ms = 2_000;
+const queue_polls_per_map_poll = 4; // whoever waits cannot choose a seat yet
 const minute_ms = 60_000;
 
 const roughly = (ms: number): string => durationText(Math.round(ms / minute_ms) * minute_ms);
@@ -54,7 +55,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     refetchIntervalInBackground: true,
     refetchOnWindowFocus: 'always',
   });
-  useCrowd((place?.status === 'waiting' && place.pollInMs) || 0);
+  useCrowd(place?.status === 'waiting' ? queue_polls_per_map_poll * (place.pollInMs ?? 0) : 0);
   const change = useMutation({ mutationFn: visit, onSuccess: (next) => client.setQueryData(queryKey, next) });
 
   const waiting = (notice: ReactNode): ReactNode => (
