@@ -26,10 +26,10 @@ READS = 3                   # more than what nodes ask each other of their own a
 
 class UsherCluster(System):
     name = "usher-cluster"
-    size = NODES
 
-    def __init__(self, context: Context):
+    def __init__(self, context: Context, size: int = NODES):
         super().__init__(context)
+        self.size = size
         self.links = ",".join(f"127.0.0.1:{kept_port()}" for _ in range(self.size))
         self.nodes = [self.node_with(first_nodes=self.links, node=number)
                       for number in range(1, self.size + 1)]
@@ -59,7 +59,6 @@ class UsherCluster(System):
         return ids
 
     def launch(self, folder: Path) -> None:
-        self.folder = folder
         self.start_nodes(self.nodes)
         self.wait_until_placed()
 
@@ -111,6 +110,10 @@ class UsherCluster(System):
     def stop(self) -> None:
         with ThreadPoolExecutor(self.size) as pool:
             list(pool.map(lambda node: node.stop(), self.nodes))
+
+    def verify(self) -> None:
+        for node in self.nodes:
+            node.verify()
 
     def at(self, node: int) -> "UsherCluster":
         """The same cluster, asked at this node alone."""

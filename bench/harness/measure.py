@@ -103,6 +103,9 @@ class Bench:
             best = self.closed_loop(workload, system, round_number, tickets, ids)
             if workload.rates and system.durable:
                 self.fixed_rates(workload, system, round_number, tickets, ids)
+            if not self.effort.one_start:
+                system.stop()
+                system.verify()
         finally:
             if not self.effort.one_start:
                 system.stop()

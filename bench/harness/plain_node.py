@@ -11,6 +11,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from .processes import run_once
+
 CONNECTIONS = 8
 Call = tuple[str, str, Any]
 
@@ -65,3 +67,4 @@ def open_shop(usher: Path, *settings: str) -> Iterator[Shop]:
                 yield shop
             finally:
                 node.terminate()
+        run_once([command[0], "verify", str(Path(folder, "data"))])

@@ -62,7 +62,11 @@ class System:
     def after_filling(self) -> None:
         """What an operator would do after a bulk load."""
 
+    def verify(self) -> None:
+        """Checks what the stopped system has stored."""
+
     def start(self, folder: Path) -> "System":
+        self.folder = folder
         folder.mkdir(parents=True, exist_ok=True)
         folder.chmod(0o711)
         try:
@@ -92,8 +96,10 @@ class System:
     def __enter__(self) -> "System":
         return self
 
-    def __exit__(self, *_) -> None:
+    def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
         self.stop()
+        if failure is None:
+            self.verify()
 
 
 def split_by_presence(wanted: list[System]) -> tuple[list[System], list[str]]:
@@ -127,9 +133,8 @@ class Usher(System):
         server = self.add(Process(command, folder / "usher.log", self.context.env()))
         server.wait_for_http(self.port, "/readyz")
 
-    def verify(self, folder: Path) -> None:
-        """Checks the journal and the books. The node must be stopped."""
-        run_once([str(self.program), "verify", str(folder / "data")])
+    def verify(self) -> None:
+        run_once([str(self.program), "verify", str(self.folder / "data")])
 
 
 def start_postgres(system: System, folder: Path) -> dict[str, str]:

@@ -95,8 +95,7 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
             f"mail.enabled={str(mail).lower()}", f"mail.smtp_url=smtp://127.0.0.1:{smtp_port}",
             "mail.from=tickets@bench.test",
             f"rate.requests_per_second_per_client={WEBHOOKS_PER_SECOND_MAX}", *settings)]
-        kind = Usher if size == 1 else type("Cluster", (UsherCluster,), {"size": size})
-        shop = kind(context)
+        shop = Usher(context) if size == 1 else UsherCluster(context, size)
         nodes: list[Usher] = getattr(shop, "nodes", [shop])
         gateway = (["--set=payments.gateway=sandbox"] if sandbox
                    else running.enter_context(stand_in(context, shop.ports)))
@@ -108,5 +107,3 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
                                         f"-smtp-port={smtp_port if mail else ''}"])
             if not sandbox:
                 run_once([usher, "payments", "reconcile", "--node", f"127.0.0.1:{shop.ports[0]}"])
-        for folder in [context.scratch] if size == 1 else context.scratch.glob("node-*"):
-            nodes[0].verify(folder)
