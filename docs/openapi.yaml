@@ -690,7 +690,7 @@ paths:
     get:
       tags: [operations]
       operationId: listAudit
-      summary: The operator's look-ups, blocks, takedowns, cancellations and instructions, newest first.
+      summary: The operator's look-ups, blocks, takedowns, cancellations, instructions and support actions, newest first.
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -2389,7 +2389,7 @@ paths:
     post:
       tags: [admission]
       operationId: lookUpTickets
-      summary: The seller's tickets that an account holds.
+      summary: The seller's tickets that an account or a guest holds.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
@@ -4437,7 +4437,7 @@ paths:
       summary: Find the seller's orders.
       description: >-
         `text` is a name or e-mail address that an order has, the whole e-mail address of an account,
-        the id of an order or ticket, a ticket's code or short reference, an invoice number, or the
+        the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the
         gateway's id of a payment. It changes nothing.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -6726,7 +6726,7 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
-            seats_moved, message, resale_cancelled, sale_lost, handover_lost, order_claimed, gift, change_address and address_notice.
+            seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, order_claimed, gift, change_address and address_notice.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}

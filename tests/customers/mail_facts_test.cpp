@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/accounts/registration.hpp"
+#include "actors/market/mail/recipient.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "tests/support/test_node.hpp"
 
@@ -71,6 +72,17 @@ TEST_CASE_FIXTURE(Shop, "the refund of an order that a restore has ended says it
   const OrderNow now = facts(MailKind::refund, ann, order.hex()).order;
   CHECK(now.places == 1);
   CHECK(now.valid == 0);
+}
+
+TEST_CASE_FIXTURE(Shop, "no payment reaches the gateway without its seller") {
+  Order::GatewayCall intent{.payment = {}, .amount = {}, .order = reserve(), .buyer = ann};
+  intent.payment.books.emplace();
+  const Order::GatewayCall whole = run(with_addresses(as(ann), intent));
+  CHECK(whole.payment.books->payee.text == "seller");
+  CHECK(whole.buyer_address.value() == "ann@example.com");
+  CHECK(whole.payee_address.empty());  // this seller has no account
+  intent.order = {};                   // cannot be read
+  CHECK_FALSE(node.wait<Order::GatewayCall>(with_addresses(as(ann), intent)).has_value());
 }
 
 }  // namespace mail_facts_test

@@ -1,6 +1,7 @@
 #include "actors/market/ledger/reconciliation_restore.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -40,7 +41,7 @@ Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
                   .total = charge.amount,
                   .paid_at = charge.at,
                   .unreturned = lost.kept};
-  if (origin.resold) order.resold = *origin.resold;
+  if (origin.resale) order.resale = *origin.resale;
   adopt.lost = std::move(order);
   return adopt;
 }
@@ -67,28 +68,34 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
   co_return adopted;
 }
 
-// If the reseller is not the holder, the restore has also lost how the ticket got there. The mail
-// has the id of the lost order, so a repeated run sends no second one.
-Task<std::monostate> tell_former_holder(Invocation call, PaymentOrigin resale) {
-  const auto ticket = co_await task_of(call.market.tickets, &TicketService::get,
-                                       resale.resold.value(), call.deadline());
+// The lost resale's order tells the reseller. If the ticket was a gift, this tells its holder in
+// the backup and, without payouts, the buyer whose card is refunded. The mails take their ids from
+// the charge, so a repeated run sends no more.
+Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge) {
+  const ResaleOrigin& resale = charge.origin.value().resale.value();
+  const auto order =
+      co_await task_of(call.market.orders, &OrderService::get, resale.from, call.deadline());
+  if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
+  if (!order || !order->state->captured_payment()) co_return std::monostate{};  // it is lost too
+  const auto ticket =
+      co_await task_of(call.market.tickets, &TicketService::get, resale.ticket, call.deadline());
   if (!ticket && !is(ticket.error(), Rejection::not_found))
     co_return tl::unexpected{ticket.error()};
-  const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
-  if (!sale) co_return std::monostate{};
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, sale->order, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  const UserId holder = sale->holder.value_or(order->state->buyer);
-  if (holder == resale.books.payee) co_return std::monostate{};
-  const MailId id{resale.order.value().bytes()};
-  const Mail::Command mail = Mail::Queue{
-      {MailKind::handover_lost, holder, resale.resold->hex(), ticket->state->listing.title},
-      {},
-      sale->order};
-  const auto queued =
-      co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
-  if (!queued) co_return tl::unexpected{queued.error()};
+  const UserId& buyer = order->state->buyer;
+  std::map<UserId, MailId> givers;
+  if (!resale.by_payout) givers.emplace(buyer, charge.payment.value().bytes());
+  if (const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
+      sale && sale->order == resale.from)
+    givers.emplace(sale->holder.value_or(buyer), charge.origin->order.value().bytes());
+  givers.erase(resale.reseller);
+  const MailKind kind = resale.by_payout ? MailKind::handover_lost : MailKind::resale_lost;
+  for (const auto& [giver, id] : givers) {
+    const Mail::Command mail = Mail::Queue{
+        {kind, giver, resale.ticket.hex(), order->state->ticket.title}, {}, resale.from};
+    const auto queued =
+        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
+    if (!queued) co_return tl::unexpected{queued.error()};
+  }
   co_return std::monostate{};
 }
 
@@ -128,9 +135,8 @@ bool RestoreTimes::has_undone_resale(const Order::State& order) const {
   const auto was_paid = [](const Order::Payment& each) {
     return each.has_charge() && !each.is_adopted();
   };
-  return order.resale && order.resale->by_payout && order.status == Order::Status::cancelled &&
-         order.placed_at <= backup_at && order.ended_at > backup_at &&
-         std::ranges::any_of(order.payments, was_paid);
+  return order.resale && order.status == Order::Status::cancelled && order.placed_at <= backup_at &&
+         order.ended_at > backup_at && std::ranges::any_of(order.payments, was_paid);
 }
 
 RecoveryPlan plan_recovery(const RestoreTimes& times, const std::vector<UnknownPayment>& unknown) {
@@ -158,6 +164,8 @@ RecoveryPlan plan_recovery(const RestoreTimes& times, const std::vector<UnknownP
   };
   std::stable_sort(plan.lost.begin(), plan.lost.end(),
                    [&](const auto& a, const auto& b) { return returned(a) < returned(b); });
+  // A sale is completed before the loss of its resale is announced.
+  std::ranges::stable_partition(plan.lost, &UnknownPayment::is_order_open);
   return plan;
 }
 
@@ -203,8 +211,8 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
     co_return outcome;
   }
   // This comes first, because a later run does not return to a payment that is adopted.
-  if (!lost.has_order && record.origin->resold) {
-    const auto told = co_await recovery::tell_former_holder(call, *record.origin);
+  if (!lost.is_order_open && record.origin->resale) {
+    const auto told = co_await recovery::tell_givers(call, record);
     if (!told) co_return tl::unexpected{told.error()};
   }
   const auto order = co_await recovery::adopt(call, scope.mode, lost, may_refund);

@@ -371,7 +371,7 @@ class Run {
     });
     for (auto row = undone.begin(); done && row != undone.end(); ++row) {
       const Order::State& order = row->state;
-      const Mail::Queue mail{{MailKind::resale_undone, order.resale->reseller,
+      const Mail::Queue mail{{lost_resale_mail(order.resale->by_payout), order.resale->reseller,
                               order.ticket.id.hex(), order.ticket.title},
                              {},
                              row->id};

@@ -21,7 +21,8 @@ bool gives_back(MailKind kind) {
 
 bool names_a_ticket(MailKind kind) {
   return kind == MailKind::transfer_received || kind == MailKind::transfer_sent ||
-         kind == MailKind::ticket_voided || kind == MailKind::resale_ended || gives_back(kind);
+         kind == MailKind::ticket_voided || kind == MailKind::resale_ended ||
+         kind == MailKind::resale_lost || gives_back(kind);
 }
 
 bool names_a_show(MailKind kind) {

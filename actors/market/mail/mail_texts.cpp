@@ -347,6 +347,14 @@ MailText Letter::text() const {
                    "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
                    "may have changed.") +
                   attachment() + wallet_link()};
+    case MailKind::resale_lost:
+      return {say("Resale undone: {title}"),
+              line("The shop had a technical fault and lost the resale of a ticket for \"{name}\" "
+                   "that was yours. The new buyer gets their money back.\nThe card that first paid "
+                   "for the ticket is refunded in full, and the ticket is no longer valid. Only if "
+                   "that card had no refund for the resale yet, the ticket stays valid instead. A "
+                   "gift of it may then have to be repeated.") +
+                  wallet_link()};
     case MailKind::handover_lost:
       return {
           say("Your ticket is back: {title}"),

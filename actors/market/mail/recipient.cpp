@@ -4,6 +4,7 @@
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -34,12 +35,14 @@ Task<Recipient> party_to_lost_order(Invocation call, OrderId id, UserId user) {
   const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
   const Order::State& state = *order->state;
-  const bool is_buyer = user == state.buyer;
-  if (!state.is_lost || (!is_buyer && user != *state.payee()))
-    co_return rejected_as(Rejection::not_found);
-  const AddressRead read = [is_buyer, charge = state.payments.front().detail](GatewayAdmin& admin) {
-    return admin.origin_of_charge(charge).map([is_buyer](const PaymentOrigin& origin) {
-      return is_buyer ? origin.address : origin.payee_address;
+  if (!state.is_lost) co_return rejected_as(Rejection::not_found);
+  const AddressRead read = [user, is_buyer = user == state.buyer,
+                            charge = state.payments.front().detail](GatewayAdmin& admin) {
+    return admin.origin_of_charge(charge).map([&](const PaymentOrigin& origin) {
+      if (is_buyer) return origin.address;
+      if (user == origin.books.payee) return origin.payee_address;
+      return origin.resale && user == origin.resale->reseller ? origin.reseller_address
+                                                              : std::string{};
     });
   };
   co_return co_await known_to_gateway(call, read);
@@ -115,6 +118,13 @@ Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::St
   co_return rejected_as(Rejection::not_found);
 }
 
+// Empty if it cannot be read. A payment does not wait for an account, which is on another shard.
+Task<std::string> address_for(Invocation call, MailKind kind, UserId user) {
+  const MailRequest request{kind, std::move(user)};
+  const auto found = co_await recipient_of(call, request, std::nullopt);
+  co_return found ? found->email : std::string{};
+}
+
 }  // namespace
 }  // namespace recipients
 
@@ -137,21 +147,28 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional
 }
 
 Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall intent) {
-  std::string& buyer = intent.buyer_address.emplace();
+  using recipients::address_for;
   const auto sale = co_await read_sale(call.market, intent.order, call.deadline());
-  if (!order_of_guest(intent.buyer)) {
-    const auto account =
-        co_await task_of(call.market.accounts, &AccountService::account_of, intent.buyer);
-    if (account) buyer = account->state.email;
-  } else if (sale) {
-    buyer = sale->order.state->contact.value_or(Contact{}).email;
-  }
-  if (!sale) co_return intent;
+  if (!sale) co_return tl::unexpected{sale.error()};
+  const Order::State& order = *sale->order.state;
+  intent.buyer_address = order.contact.value_or(Contact{}).email;
+  if (!order_of_guest(intent.buyer))
+    intent.buyer_address =
+        (co_await address_for(call, MailKind::payment_returned, intent.buyer)).value();
   // Without payouts, a payment does not record its seller when it starts.
   intent.payment.books->payee = sale->seller;
-  const MailRequest loss{MailKind::sale_lost, sale->seller};
-  const auto payee = co_await recipient_of(call, loss, std::nullopt);
-  if (payee) intent.payee_address = payee->email;
+  intent.payee_address = (co_await address_for(call, MailKind::sale_lost, sale->seller)).value();
+  if (!order.resale) co_return intent;
+
+  const auto ticket =
+      co_await task_of(call.market.tickets, &TicketService::get, order.ticket.id, call.deadline());
+  if (!ticket) co_return tl::unexpected{ticket.error()};
+  const Ticket::Hold* earlier = ticket->state->sale();
+  intent.resale = {order.ticket.id, earlier ? earlier->order : OrderId{}, order.resale->reseller,
+                   order.resale->by_payout};
+  if (!order.resale->by_payout)
+    intent.reseller_address =
+        (co_await address_for(call, MailKind::resale_lost, order.resale->reseller)).value();
   co_return intent;
 }
 

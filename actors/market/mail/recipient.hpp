@@ -30,8 +30,9 @@ struct Recipient {
 Task<Recipient> recipient_of(Invocation call, MailRequest request,
                              std::optional<OrderId> order = {});
 
-// Adds what the gateway must keep, so that both parties can be mailed after a restore. What cannot
-// be read stays empty, and the payment goes on.
+// Adds what the gateway must keep, so that all parties can be mailed after a restore. An address
+// that cannot be read stays empty. It fails if the sale cannot be read, and the order's reminder
+// then repeats the call.
 Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall intent);
 
 }  // namespace usher

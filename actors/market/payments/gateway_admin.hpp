@@ -38,8 +38,9 @@ struct PaymentOrigin {
   Books books = {};
   Money other_refunds = {};                     // of a charge: see RefundsReport
   std::vector<std::uint64_t> other_lines = {};  // likewise
-  std::optional<TicketId> resold = {};          // by the payee
+  std::optional<ResaleOrigin> resale = {};
   std::string payee_address = {};
+  std::string reseller_address = {};  // unless the reseller is the payee
 };
 
 // A transfer that create_transfer made.

@@ -45,6 +45,26 @@ std::optional<std::vector<std::uint64_t>> read_lines(const Json& object, const c
   return lines;
 }
 
+void add_unless_empty(Form& form, const char* key, const std::string& text) {
+  if (!text.empty()) form.emplace_back(key, metadata_value(text));
+}
+
+// A reseller who is paid out is the payee, and is not named again.
+void add_resale(Form& form, const ResaleOrigin& resale) {
+  form.emplace_back("metadata[resold]", resale.ticket.hex());
+  form.emplace_back("metadata[resold_from]", resale.from.hex());
+  if (!resale.by_payout) form.emplace_back("metadata[reseller]", resale.reseller.text);
+}
+
+std::optional<ResaleOrigin> read_resale(const Json& object) {
+  const auto ticket = TicketId::parse(metadata_at(object, "resold"));
+  const auto from = OrderId::parse(metadata_at(object, "resold_from"));
+  if (!ticket || !from) return std::nullopt;
+  const bool by_payout = metadata_at(object, "reseller").empty();
+  return ResaleOrigin{*ticket, *from, metadata_user(object, by_payout ? "payee" : "reseller"),
+                      by_payout};
+}
+
 }  // namespace
 
 std::string metadata_value(const std::string& text) {
@@ -58,12 +78,11 @@ std::string metadata_value(const std::string& text) {
 void add_origin(Form& form, const Order::GatewayCall& call) {
   const Books& books = call.payment.books.value();
   form.emplace_back("metadata[buyer]", call.buyer.text);
-  if (call.buyer_address && !call.buyer_address->empty())
-    form.emplace_back("metadata[buyer_email]", metadata_value(*call.buyer_address));
-  if (!books.payee.text.empty()) form.emplace_back("metadata[payee]", books.payee.text);
-  if (!call.payee_address.empty())
-    form.emplace_back("metadata[payee_email]", metadata_value(call.payee_address));
-  if (call.resold) form.emplace_back("metadata[resold]", call.resold->hex());
+  add_unless_empty(form, "metadata[buyer_email]", call.buyer_address.value_or(""));
+  add_unless_empty(form, "metadata[payee]", books.payee.text);
+  add_unless_empty(form, "metadata[payee_email]", call.payee_address);
+  add_unless_empty(form, "metadata[reseller_email]", call.reseller_address);
+  if (call.resale) add_resale(form, *call.resale);
   if (!books.hold) return;
   // The charge itself shows the fee of a payment that is not held.
   form.emplace_back("metadata[fee_minor]", std::to_string(call.payment.terms.fee.minor));
@@ -74,7 +93,7 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   PaymentOrigin origin;
   origin.order = OrderId::parse(metadata_at(object, "order"));
   origin.buyer = metadata_user(object, "buyer");
-  origin.resold = TicketId::parse(metadata_at(object, "resold"));
+  origin.resale = read_resale(object);
   origin.other_refunds = read_other_refunds(object);
   origin.other_lines = read_other_lines(object);
   origin.address = metadata_at(object, "buyer_email");
@@ -84,6 +103,7 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   origin.intent = id_at(object, "payment_intent");
   origin.books.payee = metadata_user(object, "payee");
   origin.payee_address = metadata_at(object, "payee_email");
+  origin.reseller_address = metadata_at(object, "reseller_email");
   origin.destination = id_at(at_path(object, {"transfer_data"}), "destination");
   origin.fee = parse_amount(object, "charge", "application_fee_amount", currency).value_or(Money{});
   if (const auto delay_ms = metadata_number(metadata_at(object, "hold_ms"))) {

@@ -83,10 +83,13 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
 }
 
 void tell_of_loss(MailBatch& mail, const OrderId& id, const LostOrder& lost, const UserId& payee) {
-  if (lost.resold) mail.add({MailKind::resale_undone, payee, lost.resold->hex(), lost.title});
+  const auto& resale = lost.resale;
+  if (resale)
+    mail.add(
+        {lost_resale_mail(resale->by_payout), resale->reseller, resale->ticket.hex(), lost.title});
   if (lost.unreturned != Money{})
     mail.add({MailKind::payment_returned, lost.buyer, id.hex(), lost.title, lost.unreturned});
-  if (lost.unreturned != Money{} && !lost.resold && !payee.text.empty())
+  if (lost.unreturned != Money{} && !(resale && resale->by_payout) && !payee.text.empty())
     mail.add({MailKind::sale_lost, payee, id.hex(), lost.title, lost.unreturned});
 }
 
@@ -173,9 +176,9 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   for (const Order::Event& event : events) {
     const auto* adopted = std::get_if<Order::PaymentAdopted>(&event);
     if (adopted && adopted->lost) tell_of_loss(mail, id, *adopted->lost, adopted->books.payee);
-    if (adopted && order.status == Order::Status::cancelled && order.resale &&
-        order.resale->by_payout)
-      mail.add({MailKind::resale_undone, order.resale->reseller, order.ticket.id.hex(), title});
+    if (adopted && order.status == Order::Status::cancelled && order.resale)
+      mail.add({lost_resale_mail(order.resale->by_payout), order.resale->reseller,
+                order.ticket.id.hex(), title});
     if (adopted && adopted->is_undone) is_undone = true;
   }
   if (!before) {

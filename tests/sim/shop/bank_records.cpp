@@ -14,7 +14,7 @@ PaymentOrigin origin_of(const Order::GatewayCall& call) {
   origin.fee = payment.terms.fee;
   origin.books.payee = payment.books.value().payee;
   if (payment.books->hold) origin.books.hold = PayoutHold{payment.books->hold->delay_ms};
-  origin.resold = call.resold;
+  origin.resale = call.resale;
   return origin;
 }
 

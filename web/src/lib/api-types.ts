@@ -372,7 +372,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The operator's look-ups, blocks, takedowns, cancellations and instructions, newest first. */
+        /** The operator's look-ups, blocks, takedowns, cancellations, instructions and support actions, newest first. */
         get: operations["listAudit"];
         put?: never;
         post?: never;
@@ -1373,7 +1373,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** The seller's tickets that an account holds. */
+        /** The seller's tickets that an account or a guest holds. */
         post: operations["lookUpTickets"];
         delete?: never;
         options?: never;
@@ -2699,7 +2699,7 @@ export interface paths {
         put?: never;
         /**
          * Find the seller's orders.
-         * @description `text` is a name or e-mail address that an order has, the whole e-mail address of an account, the id of an order or ticket, a ticket's code or short reference, an invoice number, or the gateway's id of a payment. It changes nothing.
+         * @description `text` is a name or e-mail address that an order has, the whole e-mail address of an account, the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the gateway's id of a payment. It changes nothing.
          */
         post: operations["searchOrders"];
         delete?: never;
@@ -4228,7 +4228,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, order_claimed, gift, change_address and address_notice. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, order_claimed, gift, change_address and address_notice. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */

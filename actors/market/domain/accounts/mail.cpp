@@ -36,6 +36,7 @@ std::string_view name_of(MailKind kind) {
                                 "resale_cancelled",
                                 "sale_lost",
                                 "handover_lost",
+                                "resale_lost",
                                 "order_claimed",
                                 "gift",
                                 "change_address",

@@ -51,6 +51,7 @@ enum class MailKind : std::uint8_t {
   resale_cancelled,  // to the reseller: show id, title, amount
   sale_lost,         // to the payee of an order that a restore has lost: order id, title, amount
   handover_lost,     // to the holder in a restored backup, with the PDF: ticket id, title
+  resale_lost,  // by a restore, without payouts; to the ticket's earlier owners: ticket id, title
   // These go to the mail's own address.
   order_claimed,   // to the guest; `to` is the account: order id, title
   gift,            // `to` is the giver: gift id, title, quantity
@@ -85,6 +86,11 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
 
 [[nodiscard]] constexpr bool carries_tickets(MailKind kind) {
   return delivers_tickets(kind) || kind == MailKind::show_changed;
+}
+
+// What a reseller is sent when a restore has undone the resale.
+[[nodiscard]] constexpr MailKind lost_resale_mail(bool by_payout) {
+  return by_payout ? MailKind::resale_undone : MailKind::resale_lost;
 }
 
 struct MailRequest {

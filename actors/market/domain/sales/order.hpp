@@ -678,10 +678,11 @@ struct Order {
     OrderId order = {};          // set by the host
     RefundPurpose purpose = {};  // of create_refund
     UserId buyer = {};           // of create_intent
-    // Of create_intent. No order stores these: the scheduler reads them from the accounts.
+    // Of create_intent. No order stores these: the scheduler looks them up.
     std::optional<std::string> buyer_address = {};
     std::string payee_address = {};
-    std::optional<TicketId> resold = {};  // of create_intent, if the payee is its reseller
+    std::string reseller_address = {};  // unless the reseller is the payee
+    std::optional<ResaleOrigin> resale = {};
     bool operator==(const GatewayCall&) const = default;
   };
   struct AskClearing {  // the allocator answers with FinishClearing

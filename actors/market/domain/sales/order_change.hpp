@@ -55,9 +55,7 @@ class OrderChange {
           .payment = payment,
           .amount = order.total(),
           .title = order.ticket.title,
-          .buyer = order.buyer,
-          .resold = order.resale && order.resale->by_payout ? std::optional{order.ticket.id}
-                                                            : std::nullopt};
+          .buyer = order.buyer};
 }
 
 // ---- order_intents.cpp

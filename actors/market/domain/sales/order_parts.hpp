@@ -76,6 +76,15 @@ struct OrderedResale {
   bool operator==(const OrderedResale&) const = default;
 };
 
+// What the gateway keeps about a resale, so that its parties can be told if a restore loses it.
+struct ResaleOrigin {
+  TicketId ticket;
+  OrderId from;  // the order that had the ticket
+  UserId reseller;
+  bool by_payout = false;
+  bool operator==(const ResaleOrigin&) const = default;
+};
+
 // What the gateway knows of an order that a restore has lost.
 struct LostOrder {
   TicketId ticket;  // stands in for its tickets, and does not exist
@@ -83,8 +92,8 @@ struct LostOrder {
   std::string title;
   Money total;
   TimeMs paid_at = 0;
-  Money unreturned = {};                 // of the payment, when it was found
-  AddedField<TicketId, 13> resold = {};  // if the payee had resold this ticket
+  Money unreturned = {};  // of the payment, when it was found
+  AddedField<ResaleOrigin, 13> resale = {};
   bool operator==(const LostOrder&) const = default;
 };
 

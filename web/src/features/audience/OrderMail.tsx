@@ -30,6 +30,7 @@ const kindNames = (): Record<string, string> => ({
   ticket_voided: t`Tickets voided`,
   order_claimed: t`Added to an account`,
   handover_lost: t`Tickets`,
+  resale_lost: t`Resale undone`,
 });
 
 const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);
