@@ -74,7 +74,7 @@ def scenarios():
     yield "README, one node", node + purchase
     for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
                  "codes.md", "box-office.md", "invoices.md", "audience.md",
-                 "productions.md", "pictures.md"]:
+                 "productions.md", "pictures.md", "guests.md"]:
         yield page, node + examples("shows.md") + examples(page)
     yield "archive.md", examples("archive.md")
     start, *steps = blocks((ROOT / "docs/ledger.md").read_text(encoding="utf-8"))
