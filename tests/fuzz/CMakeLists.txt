@@ -28,12 +28,12 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(base charset currency hex host_port ids read_file text trace)
   fuzzed_sources(config *)
   fuzzed_sources(consensus *)
-  fuzzed_sources(persistence acked_file checksum record_codec redo)
+  fuzzed_sources(persistence acked_file checksum erasure record_codec redo)
   fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
-  fuzzed_sources(actors/market/domain handbacks ledger mail money permission order* position purchase
+  fuzzed_sources(actors/market/domain chain handbacks ledger mail money permission order* position purchase
                  billing colour pricing production rejection seat_marks show show_merge ticket* voucher)
-  fuzzed_sources(actors/market *codec catalogue currency_scale local_time mime plan_layout
+  fuzzed_sources(actors/market *codec catalogue currency_scale fingerprint local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
   fuzzed_sources(actors/market archive_format dispatcher https_call position public_address webhook)
@@ -42,7 +42,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
   fuzzed_sources(http/requests auth cross_origin email idempotency office_forms order_request
-                 origin refund_request shows/* subscriptions validation)
+                 origin reason refund_request shows/* subscriptions validation)
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
                  problem sale_view)

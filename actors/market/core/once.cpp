@@ -5,17 +5,8 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
-#include "persistence/checksum.hpp"
 
 namespace usher {
-
-RequestKey::Fingerprint fingerprint_of(const std::vector<std::string>& parts) {
-  std::string bytes;
-  for (const auto& part : parts) bytes.append(std::to_string(part.size())).append(":").append(part);
-  return hash_of(bytes);
-}
-
-RequestKey::Fingerprint fingerprint_of_body(const std::string& body) { return hash_of(body); }
 
 void claim(Market& market, const MadeOnce& once, RequestKey::AnyId proposed, Callback<Claim> done) {
   if (!once.key) return done(Claim{proposed, false, false});

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/market/domain/sales/books.hpp"
+#include "actors/market/domain/sales/order_parts.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 
 namespace usher {

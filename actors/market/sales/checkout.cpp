@@ -200,8 +200,6 @@ std::uint64_t OrderRequest::places() const {
   return count;
 }
 
-ShowId OrderRequest::show_id() const { return show ? *show : show_of(*items.front().ticket); }
-
 void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
                     MadeOnce once, Callback<Reservation> done) {
   std::make_shared<Reserving>(market, ticket, std::move(buyer), hold_ms, once, std::move(done))

@@ -8,6 +8,7 @@
 
 #include "actors/market/codes/code_uses.hpp"
 #include "actors/market/core/once.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
 namespace usher {
@@ -35,7 +36,9 @@ struct OrderRequest {
   }
   [[nodiscard]] std::uint64_t places() const;
   // The only show that the items can belong to. It may not exist.
-  [[nodiscard]] ShowId show_id() const;
+  [[nodiscard]] ShowId show_id() const {
+    return show ? *show : show_of(items.front().ticket.value());
+  }
 };
 
 struct Checkout {
