@@ -195,7 +195,8 @@ class Support(GuestShop):
         searches = [{"text": ticket[name]} for name in ("id", "code", "reference", "orderId")]
         searches += [{"text": self.guest.email}, {"text": "Reihe A, Platz 3", "showId": show}]
         serial = ticket["id"][-9:].upper()
-        searches += [{"text": f"No. {serial[:3]} {serial[3:6]} {serial[6:]}"}]
+        searches += [{"text": f"{sign} {serial[:3]} {serial[3:6]} {serial[6:]}"}
+                     for sign in ("No.", "Nr.", "Nº", "N°", "№")]
         for search in searches:
             found = self.operator.does("POST", "admin/orders/search", reason="A call", **search)
             self.assertEqual([each["orderId"] for each in found], [ticket["orderId"]], search)

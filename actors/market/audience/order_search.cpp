@@ -109,9 +109,11 @@ std::string door_reference_in(std::string text, bool is_unknown) {
   return text.size() == 9 && text[4] == '-' ? text : std::string{};
 }
 
-// The end of a ticket's id, which the page shows as "No. 36A 500 005". Otherwise empty.
+// The end of a ticket's id, which the page shows as "Nº 36A 500 005" or with "Nr.". Otherwise
+// empty.
 std::string serial_in(std::string text) {
-  text.erase(0, text.find('.') + 1);
+  for (const std::string_view sign : {".", "º", "°", "№"})
+    if (const auto at = text.find(sign); at != std::string::npos) text.erase(0, at + sign.size());
   std::erase(text, ' ');
   const bool is_hex = text.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
   return is_hex && text.size() == 9 ? text : std::string{};
