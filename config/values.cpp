@@ -214,8 +214,8 @@ std::string render_toml(const Config& config) {
   };
   std::string out =
       "# Usher's settings, each with its default. Leave out what you don't change.\n"
-      "# Flags of `usher serve` override this file. The secrets JWT_KEY, STRIPE_KEY and\n"
-      "# USHER_OPERATOR_TOKEN come from the environment only.\n"
+      "# Flags of `usher serve` override this file. Secrets, such as JWT_KEY, STRIPE_KEY and\n"
+      "# USHER_OPERATOR_TOKEN, come from the environment only.\n"
       "# Durations: 500ms, 10s, 15m, 1h, 30d. Sizes: 512B, 64KiB, 1MiB, 2GiB.\n"
       "# Generated from config/settings.cpp; a test compares the two (CONTRIBUTING.md: a "
       "setting).\n";
