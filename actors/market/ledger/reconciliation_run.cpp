@@ -261,7 +261,8 @@ class Run {
     PaymentDifferences confirmed = ledger.compare(id, *order->state);
     std::erase_if(confirmed, [&](const auto& each) { return !each.is_in(suspected); });
     std::set<PaymentId> payments;
-    for (const auto& difference : confirmed) payments.insert(difference.payment);
+    if (!deferred_.contains(id))
+      for (const auto& difference : confirmed) payments.insert(difference.payment);
     bool is_read = true;
     for (const PaymentId& payment : payments)
       is_read = repair(ledger, {id, payment}, order->state->find_payment(payment)) && is_read;
@@ -352,6 +353,8 @@ class Run {
       if (!may_recover_ || !(may_undo || completes_order)) {
         is_caught_up_ = false;
         if (may_recover_) ++status_.awaiting_confirmation;
+        if (const auto& resale = lost.record.origin.value().resale; resale && !resale->by_payout)
+          deferred_.insert(resale->from);
         continue;
       }
       const auto outcome = await<Answered<PaymentDifference>>(
@@ -404,6 +407,9 @@ class Run {
   std::optional<GatewayLedger> ledger_;
   std::vector<PaymentDifferences> suspects_;  // one entry for each order that differs
   PaymentDifferences recovered_;
+  // Orders that were partly refunded for a lost resale which this run leaves alone. Recording that
+  // refund would send the rest of the price.
+  std::set<OrderId> deferred_;
   bool may_recover_ = false;
   bool is_caught_up_ = true;  // the journal has everything that this run can give it
 };

@@ -16,7 +16,7 @@ namespace {
 
 bool gives_back(MailKind kind) {
   return kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
-         kind == MailKind::handover_lost;
+         kind == MailKind::handover_lost || kind == MailKind::resale_reverted;
 }
 
 bool names_a_ticket(MailKind kind) {
@@ -132,11 +132,13 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
-  if (!gives_back(request.kind) || !facts.tickets.empty()) co_return facts;
+  if (!gives_back(request.kind)) co_return facts;
   const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of,
                                      std::get<TicketId>(id), request.to, call.deadline());
   if (!pass && std::holds_alternative<Failure>(pass.error().why))
     co_return tl::unexpected{pass.error()};
+  facts.is_on_resale = pass && pass->status == Pass::Status::on_resale;
+  if (!facts.tickets.empty()) co_return facts;
   // A gift still belongs to its holder while its code is withheld.
   if (!pass || pass->status != Pass::Status::unconfirmed) facts.overtaken = Overtaken::otherwise;
   co_return facts;

@@ -18,6 +18,7 @@ struct MailFacts {
   OrderNow order;
   std::optional<ShowMessage> message;  // unless a takedown has removed it
   std::string seat = {};               // if the mail is about one ticket with a seat
+  bool is_on_resale = false;           // a ticket that has come back
 };
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,

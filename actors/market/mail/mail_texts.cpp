@@ -36,6 +36,7 @@ class Letter {
                  "This mail was delayed, and the show has since been cancelled. Its tickets are "
                  "not valid.") +
              '\n';
+    if (request_.kind == MailKind::resale_reverted) return {};  // its text says so
     return line(
                "This mail was delayed, and what it announces is no longer yours. The link shows "
                "what has happened since.") +
@@ -206,6 +207,34 @@ class Letter {
                 double_return_line() + link(sales_page())};
   }
 
+  [[nodiscard]] std::string offer_line() const {
+    if (!details_.is_on_resale) return {};
+    return line("It is still offered for resale. Withdraw the offer if you want to use it.");
+  }
+
+  [[nodiscard]] MailText lost_resale() const {
+    std::string text = line(
+        "The shop had a technical fault and lost the resale of a ticket for \"{name}\" that was "
+        "yours. The new buyer gets their money back.");
+    if (request_.kind == MailKind::resale_lost)
+      return {say("Resale undone: {title}"),
+              text +
+                  line("Whoever paid for your ticket normally gets its whole price back, in a "
+                       "refund with a mail of its own. The ticket is then no longer valid.") +
+                  wallet_link()};
+    text += line(
+        "You do not keep the proceeds. If you have received them already, you owe them to the "
+        "shop, which takes them back from your Stripe account.");
+    if (details_.overtaken != Overtaken::no)
+      return {say("Resale undone: {title}"),
+              text +
+                  line("You do not get the ticket back. If it was a gift, please ask its giver.") +
+                  wallet_link()};
+    return {say("Your ticket is back: {title}"),
+            text + line("The ticket is yours again. Its code may have changed.") + offer_line() +
+                attachment() + wallet_link()};
+  }
+
   [[nodiscard]] MailText voiding() const {
     const std::string reason = single_line(details_.order.void_reason, reason_characters_max);
     return {say("Tickets voided: {title}"),
@@ -348,19 +377,14 @@ MailText Letter::text() const {
                    "may have changed.") +
                   attachment() + wallet_link()};
     case MailKind::resale_lost:
-      return {say("Resale undone: {title}"),
-              line("The shop had a technical fault and lost the resale of a ticket for \"{name}\" "
-                   "that was yours. The new buyer gets their money back.\nThe card that first paid "
-                   "for the ticket is refunded in full, and the ticket is no longer valid. Only if "
-                   "that card had no refund for the resale yet, the ticket stays valid instead. A "
-                   "gift of it may then have to be repeated.") +
-                  wallet_link()};
+    case MailKind::resale_reverted:
+      return lost_resale();
     case MailKind::handover_lost:
-      return {
-          say("Your ticket is back: {title}"),
-          line("The shop had a technical fault, and has lost that you passed on your ticket for "
-               "\"{name}\".\nThe ticket is yours again. If it was a gift, please give it again.") +
-              attachment() + wallet_link()};
+      return {say("Your ticket is back: {title}"),
+              line("You passed on your ticket for \"{name}\", but the shop has lost its record of "
+                   "that through a technical fault.\nThe ticket is yours again. If it was a gift, "
+                   "please give it again.") +
+                  offer_line() + attachment() + wallet_link()};
     case MailKind::ticket_reinstated:
       return {say("Your ticket is valid again: {title}"),
               line("The bank has reversed the chargeback that voided your ticket for "
@@ -383,10 +407,12 @@ MailText Letter::text() const {
               url("/")};
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),
-              line("The shop had a technical fault and lost an order for \"{name}\". Its tickets "
-                   "are not valid.\nIts buyer gets {amount} back. If it was a resale, the ticket's "
-                   "first buyer is refunded in full too.\nYou do not keep the proceeds. If you "
-                   "have received them already, you owe them to the shop.") +
+              line("The shop had a technical fault and lost the order {text} for \"{name}\". Its "
+                   "tickets are not valid.\nIts buyer gets {amount} back. With any earlier "
+                   "refunds, that is the whole price.\nYou do not keep the proceeds. If you have "
+                   "received them already, you owe them to the shop. Your sales show any refund of "
+                   "another order that follows from this.",
+                   request_.about) +
                   url(sales_page())};
     case MailKind::order_claimed:
       return {say("Your order was added to an account: {title}"),

@@ -51,6 +51,7 @@ struct MailDetails {
   std::string account = {};     // the address of MailRequest::to, for a mail that goes elsewhere
   std::string seat = {};
   bool has_lost_account = false;  // by a restore
+  bool is_on_resale = false;      // a ticket that has come back
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -118,7 +118,10 @@ Mailer::Step Mailer::run() {
     draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
     for (std::size_t left = draining_; left > 0; --left) drain()(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
-    if (is_stopping_ || (allowed > 0 && failures_in_a_row_ == 0)) continue;
+    // Reading the outbox asks every shard, so only a backlog is read again at once.
+    if (is_stopping_ ||
+        (allowed > 0 && gauges_.waiting >= mails_per_round && failures_in_a_row_ == 0))
+      continue;
     const DurationMs pause =
         std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
     co_await sleep(pause);
@@ -284,6 +287,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.has_lost_account = recipient.is_lost && !order_of_guest(request.to);
   details.overtaken = facts.overtaken;
+  details.is_on_resale = facts.is_on_resale;
   details.order = facts.order;
   if (facts.show) {
     details.occasion = facts.show->occasion;

@@ -459,6 +459,19 @@ test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller
   if (mode === 'held') for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
 });
 
+test('a reseller is told that the restored ticket is still on offer', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { first, second, buy, offer } = await Parties.gather(shop);
+  const bought = await buy(first);
+  await expect.poll(async () => (await offer(bought)).status).toBe(200);
+  const restore = await shop.backUp();
+  await buy(second, { ticketId: bought.ticketId });
+  await restore();
+  await recover(shop);
+  expect((await inbox.take(await addressOf(first), /^Your ticket is back/)).text).toContain('still offered for resale');
+});
+
 test('a lost gift that was resold returns to its giver, and a payout that has reached the bank is collected later', async () => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
@@ -475,7 +488,7 @@ test('a lost gift that was resold returns to its giver, and a payout that has re
   await restore();
   await recover(shop);
   expect((await inbox.take(await addressOf(giver), /^Your ticket is back/)).text).toContain('give it again');
-  await inbox.take(await addressOf(first), /^Resale undone/);
+  expect((await inbox.take(await addressOf(first), /^Resale undone/)).text).toMatch(/^The shop had a technical fault[^]*you owe them[^]*ask its giver/);
   await inbox.take(await addressOf(second), /^Payment returned/);
   await expect.poll(afterPayouts).toEqual([5700, 0, 9500, -5200]);
   shop.stripe.ledger.topUp(first.account, 5700);
@@ -498,6 +511,9 @@ test.each(['account', 'gift', 'resale'])('without payouts the giver and the rese
   const spent = () => [orderId, id].map((order) => shop.stripe.ledger.spentOn(order));
   await expect.poll(spent).toEqual([500, 1500]);
   await restore();
+  await shop.reconcile(); // the original shop may still be running
+  expect(await giver.ok('GET', `/api/orders/${orderId}/payment`)).toMatchObject({ refunds: [] });
+  expect(spent()).toEqual([500, 1500]);
   await recover(shop);
   await expect.poll(spent).toEqual([0, 0]);
   for (const address of [email, await addressOf({ caller: giver })]) expect((await inbox.take(address, /^Resale undone/)).text).toContain('technical fault');

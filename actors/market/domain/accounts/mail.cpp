@@ -37,6 +37,7 @@ std::string_view name_of(MailKind kind) {
                                 "sale_lost",
                                 "handover_lost",
                                 "resale_lost",
+                                "resale_reverted",
                                 "order_claimed",
                                 "gift",
                                 "change_address",

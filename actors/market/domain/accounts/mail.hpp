@@ -52,6 +52,7 @@ enum class MailKind : std::uint8_t {
   sale_lost,         // to the payee of an order that a restore has lost: order id, title, amount
   handover_lost,     // to the holder in a restored backup, with the PDF: ticket id, title
   resale_lost,  // by a restore, without payouts; to the ticket's earlier owners: ticket id, title
+  resale_reverted,  // by a restore, with payouts; to the reseller, with the PDF: ticket id, title
   // These go to the mail's own address.
   order_claimed,   // to the guest; `to` is the account: order id, title
   gift,            // `to` is the giver: gift id, title, quantity
@@ -81,7 +82,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
 [[nodiscard]] constexpr bool delivers_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
-         kind == MailKind::seats_moved || kind == MailKind::handover_lost;
+         kind == MailKind::seats_moved || kind == MailKind::handover_lost ||
+         kind == MailKind::resale_reverted;
 }
 
 [[nodiscard]] constexpr bool carries_tickets(MailKind kind) {
@@ -90,7 +92,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
 
 // What a reseller is sent when a restore has undone the resale.
 [[nodiscard]] constexpr MailKind lost_resale_mail(bool by_payout) {
-  return by_payout ? MailKind::resale_undone : MailKind::resale_lost;
+  return by_payout ? MailKind::resale_reverted : MailKind::resale_lost;
 }
 
 struct MailRequest {

@@ -31,6 +31,7 @@ const kindNames = (): Record<string, string> => ({
   order_claimed: t`Added to an account`,
   handover_lost: t`Tickets`,
   resale_lost: t`Resale undone`,
+  resale_reverted: t`Resale undone`,
 });
 
 const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);
