@@ -179,6 +179,8 @@ class WrongResales(OpeningCase):
         self.call("operator", "POST /orders/$order_sound_resale/refunds", {})
         code = "GET /tickets/$ticket_sound/code"
         eventually("the ticket", lambda: self.client.send("buyer", code).status == 200)
+        # The order reverses its transfer in a later call to the gateway.
+        eventually("the reversal", lambda: self.paid() != [285, 114])
         self.assertEqual(self.paid(), [285, 57])
 
     def test_an_old_resale_is_frozen_while_the_sale_before_it_is_disputed(self):

@@ -1,6 +1,7 @@
 """Idempotency-Key and If-Match on every write operation."""
 import base64
 import re
+import time
 import unittest
 import uuid
 from concurrent.futures import ThreadPoolExecutor
@@ -80,6 +81,10 @@ CHANGING_IN_ANSWER = {"cancelShow": "version", "extendLeases": "ackWaitMs",
 SECRET_FIELDS = {"code", "token", "secret", "password", "currentPassword"}
 # Their `code` is the seller's own word, which the seller can list at any time.
 SELLERS_CODES = {"createCode", "editCode"}
+
+# Their address is erased once its mail is sent. The number of copies varies while that happens.
+ERASING = {"requestAddressChange"}
+ERASURE_S = 60
 
 
 def names_in(reasons):
@@ -167,6 +172,14 @@ class Conventions(RouteCase):
         self.assertLessEqual(copies_of_address(operation, keyed, Idempotency_Key=keyed.address),
                              copies_of_address(operation, plain))
 
+    def check_that_the_address_is_erased(self, operation):
+        call = case_of(operation)(self)
+        call.check(call.send(operation, Idempotency_Key=call.address))
+        deadline = time.monotonic() + ERASURE_S
+        while call.address.encode() in stored_bytes(call.shop):
+            self.assertLess(time.monotonic(), deadline, "the address is still stored")
+            time.sleep(0.2)
+
     def test_a_repeat_takes_effect_once_and_its_key_stores_no_secret(self):
         secrets = []
 
@@ -191,7 +204,9 @@ class Conventions(RouteCase):
                 self.assertNotEqual(undone, after)
                 self.assertEqual(call.send(operation, Idempotency_Key=key).status, first.status)
                 self.assertEqual(state(call), undone)
-            if call.address:
+            if operation.id in ERASING:
+                self.check_that_the_address_is_erased(operation)
+            elif call.address:
                 self.check_that_no_address_is_stored(operation)
 
         def check_stored():
