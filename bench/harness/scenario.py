@@ -28,6 +28,12 @@ def options(description: str | None, rounds: int = 3) -> argparse.ArgumentParser
     return parser
 
 
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError("must be at least 1")
+    return int(text)
+
+
 def builds(arguments: argparse.Namespace) -> dict[str, Path]:
     baseline = {"Baseline": arguments.baseline} if arguments.baseline else {}
     return {"This build": arguments.build, **baseline}
@@ -100,7 +106,7 @@ class Table:
 def run(main: Callable[[], None]) -> None:
     try:
         main()
-    except BenchError as error:
+    except (BenchError, FileNotFoundError) as error:
         sys.exit(f"bench/{Path(sys.argv[0]).name}: {error}")
     except KeyboardInterrupt:
         sys.exit(130)

@@ -25,7 +25,7 @@ def add_common(parser: argparse.ArgumentParser) -> None:
                         help="Usher's settings")
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE",
                         help="a setting of Usher, such as server.io_threads=1")
-    parser.add_argument("--name", help="results/<date>-<name>.json and .md")
+    parser.add_argument("--name", help="of the reports, such as results/<date>-<name>.json")
     parser.add_argument("--results", type=Path, default=RESULTS, help="where results are written")
     parser.add_argument("--scratch", type=Path, default=Path("/var/tmp"),
                         help="a folder on the disk to be measured (not tmpfs)")
