@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The explorer on the slot transaction and its exercise: command_test.py PATH/TO/usher-explore"""
+import json
 import subprocess
 import sys
 import tempfile
@@ -57,6 +58,32 @@ class ExplorerTest(unittest.TestCase):
     def test_a_refund_that_leaves_its_ticket_on_offer_is_found(self) -> None:
         self.check_found_and_replayed("refunded and resold", "--slot", "--mutation",
                                       "forget_restriction")
+
+    def test_findings_of_different_mutations_have_different_files(self) -> None:
+        for mutation in ("keep_locks", "tear_append"):
+            self.explore(FOUND, "--slot", "--mutation", mutation)
+            self.assertEqual(len(list(self.out.glob(f"slot-{mutation}-*.schedule"))), 1)
+
+    def test_a_diagram_shows_requests_and_credits_only_real_senders(self) -> None:
+        self.explore(FOUND, "--slot", "--mutation", "forget_restriction")
+        [schedule] = self.out.glob("*.schedule")
+        for text in (">request: reserve resale ", ">answer: offer "):
+            self.assertIn(text, schedule.with_suffix(".svg").read_text())
+
+        log = self.out / "shiviz.log"
+        self.explore(FOUND, "replay", str(schedule), "--shiviz", str(log))
+        lines = log.read_text().splitlines()
+        clocks: dict[str, dict[str, int]] = {}
+        learned_from: dict[str, set[str]] = {}
+        for head, event in zip(lines[::2], lines[1::2]):
+            host, clock = head.split(" ", 1)
+            before, clocks[host] = clocks.get(host, {}), json.loads(clock)
+            learned_from.setdefault(event, set()).update(
+                other.split("#")[0] for other, count in clocks[host].items()
+                if other != host and count > before.get(other, 0))
+        self.assertEqual(learned_from["Tick"], set())
+        self.assertIn("journal", learned_from["AppendAnswer done"])
+        self.assertNotIn("outside", set().union(*learned_from.values()))
 
     def test_options_of_other_subjects_are_refused(self) -> None:
         self.explore(USAGE, "--slot", "--mutation", "sell_twice")

@@ -142,7 +142,7 @@ int explore_all(const Options& options) {
   file.header["seed"] = std::to_string(*seed);
   file.header["finding"] = shorter.finding;
   file.header["hash"] = std::to_string(shorter.hash);
-  const std::string simulated = options.is_slot ? "slot" : "node";
+  const std::string simulated = options.is_slot ? "slot-" + options.mutation : "node";
   const std::string name =
       (options.race.empty() ? simulated : options.race) + "-" + std::to_string(*seed);
   std::filesystem::create_directories(options.out);

@@ -5,6 +5,7 @@
 #include <caf/exit_reason.hpp>
 #include <caf/scheduled_actor.hpp>
 #include <chrono>
+#include <limits>
 #include <utility>
 
 #include "base/invariant.hpp"
@@ -15,6 +16,8 @@ namespace {
 
 // 2024-01-01: some moment after which ids, deadlines and stamps look as they do in production.
 constexpr std::int64_t epoch_us = 1'704'067'200'000'000;
+
+constexpr std::size_t no_sender = std::numeric_limits<std::size_t>::max();
 
 }  // namespace
 
@@ -96,34 +99,37 @@ void World::take_turn() {
   const auto& turn_of = known(jobs().front());
   if (tap_) show_mailbox(turn_of);
   note_turn(turn_of, jobs().size());
-  if (story_ != nullptr) tell_turn(turn_of);
+  if (story_ == nullptr) return scheduler_.run_once();
+
+  tell_turn(turn_of);
+  const std::size_t turn = story_->size() - 1;  // the turn may add moments, such as an answer
+  const auto sent_before = sent_;
   scheduler_.run_once();
-  if (story_ != nullptr) look_for_messages();
+  look_for_messages();
+  for (auto& [message, moment] : sent_)
+    if (!sent_before.contains(message)) moment = turn;
 }
 
 void World::tell_turn(const Known& known) {
-  look_for_messages();  // what has come since the last turn was sent by whoever is told of last
+  look_for_messages();  // those that came between turns are from clients and timers
   const auto* message = known.actor->mailbox().peek();
   explore::Moment moment{name_of(*known.actor) + " #" + std::to_string(known.number),
                          message ? describe_(*message) : std::string{"start"}};
   if (const auto found = sent_.find(message); found != sent_.end()) {
-    moment.cause = found->second;
+    if (found->second != no_sender) moment.cause = found->second;
     sent_.erase(found);
   }
   story_->push_back(std::move(moment));
 }
 
-// A message that was not there before was sent in the last moment that was told.
+// A message that was not there before has no sender, unless take_turn() gives it one.
 void World::look_for_messages() {
   for (auto* job : jobs())
     static_cast<void>(known(job).actor->mailbox().peek());  // into the queues
   std::unordered_map<const caf::mailbox_element*, std::size_t> waiting;
   const auto look = [&](const caf::mailbox_element& message) {
     const auto found = sent_.find(&message);
-    if (found != sent_.end())
-      waiting.insert(*found);
-    else if (!story_->empty())
-      waiting.emplace(&message, story_->size() - 1);
+    waiting.emplace(&message, found != sent_.end() ? found->second : no_sender);
   };
   for (const auto& [job, each] : known_) {
     if (each.actor->mailbox().closed()) continue;
@@ -198,6 +204,7 @@ void World::crash() {
   for (auto* job : std::exchange(jobs(), {})) caf::intrusive_ptr_release(job);
   scheduler_.clock().cancel_all();
   known_.clear();
+  sent_.clear();  // new messages may reuse the addresses
 }
 
 }  // namespace usher::sim

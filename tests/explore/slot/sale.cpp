@@ -29,6 +29,16 @@ MarketOptions options_of(Seed seed) {
   return options;
 }
 
+// Adds requests, answers, ticks and crashes to the story. The world adds the turns.
+sim::Trace::Sink sink_of(const sim::Plan& plan) {
+  if (plan.story == nullptr) return plan.sink;
+  return [&plan](const std::string& line) {
+    const bool is_turn = line.starts_with(' ');
+    if (!is_turn) plan.story->push_back({"outside", line});
+    if (plan.sink) plan.sink(line);
+  };
+}
+
 class Sale {
  public:
   explicit Sale(const sim::Plan& plan)
@@ -36,7 +46,7 @@ class Sale {
         guide_(plan.script != nullptr ? Guide{*plan.script, plan.seed}
                                       : Guide{plan.schedule.value(), plan.seed,
                                               static_cast<std::uint32_t>(plan.steps), plan.steps}),
-        trace_(plan.sink) {}
+        trace_(sink_of(plan)) {}
 
   sim::Outcome run() {
     set_up();
