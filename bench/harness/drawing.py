@@ -6,12 +6,13 @@ import sys
 import matplotlib
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
-from matplotlib.ticker import NullLocator
+from matplotlib.ticker import LogLocator, MaxNLocator, NullLocator
 
 STYLE = {"svg.fonttype": "none", "svg.hashsalt": "usher", "text.parse_math": False,
          "axes.spines.top": False, "axes.spines.right": False, "axes.axisbelow": True}
 COLOURS = 10  # in the default cycle
 DASHES = ("-", "--", ":")
+TICKS_MIN = 3
 
 
 def number(value: float, _position: int = 0) -> str:
@@ -35,8 +36,19 @@ def draw_bars(axes: Axes, plot: dict) -> None:
     axes.set_xticks(range(len(plot["groups"])), plot["groups"])
 
 
+def log_ticks(low: float, high: float) -> list[float]:
+    """Powers of ten, or finer steps if the axis has too few of them."""
+    for locator in (LogLocator(), LogLocator(subs=(1, 2, 5)),
+                    MaxNLocator(5, steps=[1, 2, 5, 10], min_n_ticks=TICKS_MIN)):
+        ticks = [tick for tick in locator.tick_values(low, high) if low <= tick <= high]
+        if len(ticks) >= TICKS_MIN:
+            break
+    return ticks
+
+
 def draw_lines(axes: Axes, plot: dict) -> None:
-    for index, (name, points) in enumerate(plot["series"].items()):
+    for position, (name, points) in enumerate(plot["series"].items()):
+        index = plot["styles"].get(name, position)
         points = sorted(point for point in points if point[1] > 0 or not plot["log_y"])
         axes.plot([point[0] for point in points], [point[1] for point in points], label=name,
                   marker="o", markersize=4, color=f"C{index}",
@@ -45,6 +57,7 @@ def draw_lines(axes: Axes, plot: dict) -> None:
             axes.vlines(*zip(*ranges), color=f"C{index}", linewidth=1)
     if plot["log_y"]:
         axes.set_yscale("log")
+        axes.set_yticks(log_ticks(*axes.get_ylim()))
         axes.yaxis.set_minor_formatter("")
     else:
         axes.set_ylim(bottom=0)

@@ -31,7 +31,10 @@ def bars(title: str, subtitle: str, unit: str, groups: list[str],
 
 def lines(title: str, subtitle: str, x_label: str, y_label: str,
           series: Mapping[str, Sequence[tuple[float, ...]]], log_x: bool = False,
-          log_y: bool = False, from_zero: bool = True) -> str:
-    """One line for each series of (x, y) points, or of (x, y, low, high) ones with an error bar."""
+          log_y: bool = False, from_zero: bool = True,
+          styles: Mapping[str, int] | None = None) -> str:
+    """One line for each series of (x, y) points, or of (x, y, low, high) ones with an error bar.
+    `styles` numbers the colour and dashes of a series; the default is its position."""
     return draw({"title": title, "subtitle": subtitle, "y_label": y_label, "series": series,
-                 "x_label": x_label, "log_x": log_x, "log_y": log_y, "from_zero": from_zero})
+                 "x_label": x_label, "log_x": log_x, "log_y": log_y, "from_zero": from_zero,
+                 "styles": styles or {}})

@@ -54,7 +54,7 @@ MATRIX = [
     Experiment("orders", "Orders of several tickets, all or none: 8 clients, 100 tickets", "orders",
                "order-tickets", "order_tickets", (2, 4), "tickets of an order",
                {"threads": 8, "tickets": 100}, strategies=(*ORDERING, HARNESS),
-               counts="served_per_second"),
+               counts="served_per_second", plots=("served", "throughput")),
     Experiment("seated", "Seated on-sale: parties of up to six, 20,000 seats", "seated", "threads",
                "threads", (16,), "clients", {"ops": 2_000, "warm-up": 100}, plots=(),
                strategies=(*ORDERING, HARNESS), counts="served_per_second"),

@@ -7,13 +7,16 @@ from pathlib import Path
 from statistics import median
 
 import experiments
-from experiments import HARNESS, Experiment
+from experiments import BOUNDARY, HARNESS, Experiment
 from harness import svg
 from harness.statistics import ROUNDS_MIN, interval, is_different, paired
 
 Row = dict[str, str]
 TRUE = ("True", "true")
 DISTURBED_MIN = 0.1  # of the processors' time, for other processes or another machine
+# A strategy has the same colour and dashes in every plot.
+STYLES = {name: index for index, name in
+          enumerate(dict.fromkeys(s for e in experiments.ALL for s in e.strategies))}
 
 # What an experiment can count: column -> (title, so many of it are one in the tables).
 FIGURES = {
@@ -77,10 +80,23 @@ class Results:
 
     def line(self, experiment: Experiment, strategy: str,
              of: Callable[[list[Row]], list[float]]) -> list[tuple[float, ...]]:
-        """The median at each value, and its interval."""
+        """The median at each value, and its interval or range."""
         found = [(value, of(self.of(experiment, strategy, value)))
                  for value in self.values(experiment)]
-        return [(value, median(each), *interval(each)) for value, each in found if each]
+        return [(value, median(each), *bounds(each)) for value, each in found if each]
+
+
+def bounds(found: list[float]) -> tuple[float, float]:
+    return interval(found) if len(found) >= ROUNDS_MIN else (min(found), max(found))
+
+
+def name_of_bounds(samples: list[list[float]]) -> str:
+    rounds = [len(sample) for sample in samples if sample]
+    if all(count < ROUNDS_MIN for count in rounds):
+        return "ranges"
+    if all(count >= ROUNDS_MIN for count in rounds):
+        return "95 % intervals"
+    return f"95 % intervals (ranges under {ROUNDS_MIN} rounds)"
 
 
 def by_round(rows: list[Row], column: str) -> dict[int, float]:
@@ -91,15 +107,20 @@ def plot(results: Results, experiment: Experiment, kind: str) -> str:
     title, y_label, of, log_y = PLOTS[kind]
     series = {s: results.line(experiment, s, of) for s in results.strategies(experiment)
               if s != HARNESS}
+    samples = [of(results.of(experiment, s, value))
+               for s in series for value in results.values(experiment)]
     return svg.lines(f"{experiment.title}: {title}",
-                     f"medians with 95 % intervals; workload {experiment.workload}",
-                     experiment.x_label, y_label, series, log_x=experiment.log_x, log_y=log_y)
+                     f"medians with {name_of_bounds(samples)}; workload {experiment.workload}",
+                     experiment.x_label, y_label, series, log_x=experiment.log_x, log_y=log_y,
+                     styles=STYLES)
 
 
 # kind: (title, axis, figures, logarithmic)
 PLOTS = {
-    "throughput": ("calls per second", "per second",
+    "throughput": ("calls per second", "calls per second",
                    lambda rows: figures(rows, "calls_per_second"), True),
+    "served": ("served clients", "served clients per second",
+               lambda rows: figures(rows, "served_per_second"), True),
     "p99": ("p99 latency", "us", lambda rows: figures(rows, "p99_us"), True),
     "fairness": ("Jain's index", "1: all clients alike", lambda rows: figures(rows, "fairness"),
                  False),
@@ -144,26 +165,31 @@ def overview(results: Results) -> list[str]:
     shown = [e for e in experiments.MATRIX if results.values(e)]
     if not shown:
         return []
+    ratios = {s: [results.against(e, s, e.base, results.detail(e)) for e in shown]
+              for s in (*experiments.STRATEGIES, *experiments.ORDERING)}
+    spread = name_of_bounds([pairs for row in ratios.values() for pairs in row])
     lines = ["## At a glance", "",
-             "How many times as much as `mutex`, with a 95 % interval; bold where that says that there "
-             "is a difference. Of the open crowds it is the p99 latency, so less is better.", "",
+             f"How many times as much as `mutex`, with {spread}; bold where an interval shows "
+             "a difference. Of the open crowds it is the p99 latency, so less is better.", "",
              "| strategy | " + " | ".join(f"{e.name} {results.detail(e):,g}" for e in shown) + " |",
              "|---|" + "--:|" * len(shown)]
-    for strategy in dict.fromkeys((*experiments.STRATEGIES, *experiments.ORDERING)):
-        cells = [compared(results.against(e, strategy, e.base, results.detail(e)))
-                 if strategy != e.base else "1" for e in shown]
+    for strategy, row in ratios.items():
+        cells = [compared(pairs) if strategy != e.base else "1" for e, pairs in zip(shown, row)]
+        if not any(cells):
+            continue
         lines.append(f"| {strategy} | " + " | ".join(cells) + " |")
     return [*lines, ""]
 
 
 def table_by_value(results: Results, experiment: Experiment, title: str,
-                   cell: Callable[[str, float], str]) -> list[str]:
+                   cell: Callable[[str, float], str],
+                   without: tuple[str, ...] = (HARNESS, BOUNDARY)) -> list[str]:
     values = results.values(experiment)
     lines = [f"{title}, by {experiment.x_label}:", "",
              "| strategy | " + " | ".join(f"{v:,g}" for v in values) + " |",
              "|---|" + "--:|" * len(values)]
     for strategy in results.strategies(experiment):
-        if strategy != HARNESS:
+        if strategy not in without:
             lines.append(f"| {strategy} | " + " | ".join(cell(strategy, v) for v in values) + " |")
     return [*lines, ""]
 
@@ -188,7 +214,8 @@ def tables_by_value(results: Results, experiment: Experiment) -> list[str]:
     return [*table_by_value(results, experiment, title, counted),
             *(ratios if len(results.values(experiment)) > 1 else []),
             *table_by_value(results, experiment, "CPU us a call" +
-                            (", without the harness" if harness > 0 else ""), cpu)]
+                            (", without the harness" if harness > 0 else ""), cpu,
+                            without=(HARNESS,))]
 
 
 def detail_table(results: Results, experiment: Experiment) -> list[str]:
@@ -212,16 +239,19 @@ def detail_table(results: Results, experiment: Experiment) -> list[str]:
         cpu, messages = middle(strategy, "cpu_us_per_call"), middle(strategy, "messages_per_call")
         # What an actor's call costs more than one under a lock.
         a_message = (cpu - middle(experiment.base, "cpu_us_per_call")) / messages if messages else 0
-        cells = [compared(results.against(experiment, strategy, experiment.base, value)),
+        decides = strategy != BOUNDARY
+        ratio = compared(results.against(experiment, strategy, experiment.base, value))
+        outcomes = [with_interval(figures(rows, "fairness"), lambda x: f"{x:.2f}"),
+                    f"{100 * middle(strategy, 'wasted_share'):.1f}",
+                    f"{middle(strategy, 'aborted'):,.0f}",
+                    f"{100 * median(share(rows, 'rejected', 'calls')):.1f}"]
+        cells = [ratio if decides else "",
                  *(short(middle(strategy, column)) for column in
                    ("p50_us", "p99_us", "max_us", "waited_p50_us", "waited_p99_us", "others_mean")),
                  f"{max(cpu - harness, 0):.2f}",
                  f"{messages:.1f}" if messages else "",
                  f"{a_message:.2f}" if a_message > 0 else "",
-                 with_interval(figures(rows, "fairness"), lambda x: f"{x:.2f}"),
-                 f"{100 * middle(strategy, 'wasted_share'):.1f}",
-                 f"{middle(strategy, 'aborted'):,.0f}",
-                 f"{100 * median(share(rows, 'rejected', 'calls')):.1f}"]
+                 *(outcome if decides else "" for outcome in outcomes)]
         lines.append(f"| {strategy} | " + " | ".join(cells) + " |")
     return [*lines, ""]
 
@@ -247,11 +277,12 @@ def head(results: Results, is_smoke: bool) -> list[str]:
     dates, commits = sorted({r["date"] for r in rows}), sorted({r["commit"] for r in rows})
     seeds = sorted({int(r["seed"]) for r in rows})
     right = sum(1 for r in rows if r["correct"] in TRUE)
-    seconds = sorted({float(r["seconds_max"]) for r in rows})
+    seconds = sorted({float(r["seconds_max"]) for r in rows} - {0})  # 0: no time limit
+    length = f" of {', '.join(f'{s:g}' for s in seconds)} s" if seconds else ""
     lines = [
         "# The lab: one domain, several concurrency strategies", "",
         f"{dates[0]} to {dates[-1]}, commit {', '.join(commits)}. {'; '.join(machines)}.", "",
-        f"Made by `./dev lab`: {len(rows)} runs of {', '.join(f'{s:g}' for s in seconds)} s, seeds "
+        f"Made by `./dev lab`: {len(rows)} runs{length}, seeds "
         f"{', '.join(map(str, seeds))}. **{right} of {len(rows)} runs were checked and right.** "
         "Figures are medians over the rounds, in brackets their 95 % intervals (bootstrap); of fewer "
         f"than {ROUNDS_MIN} rounds, the lowest and the highest (in round brackets). Nothing is made "
