@@ -165,7 +165,8 @@ RecoveryPlan plan_recovery(const RestoreTimes& times, const std::vector<UnknownP
   std::stable_sort(plan.lost.begin(), plan.lost.end(),
                    [&](const auto& a, const auto& b) { return returned(a) < returned(b); });
   // A sale is completed before the loss of its resale is announced.
-  std::ranges::stable_partition(plan.lost, &UnknownPayment::is_order_open);
+  std::stable_partition(plan.lost.begin(), plan.lost.end(),
+                        [](const auto& each) { return each.is_order_open; });
   return plan;
 }
 
