@@ -151,6 +151,13 @@ Task<bool> take_step(Invocation call, UserId payee, bool is_asked, bool& is_look
   if (!position) co_return tl::unexpected{position.error()};
   PayeeStanding& standing = position->standing;
   auto step = seller->state->next_step(standing, call.market.now());
+  // The gateway knows more than the ledger after a restore, a reversal in its dashboard, or a late
+  // transfer whose step was dropped for a block. So this comes before the block is checked.
+  if (step && step->kind != PayoutStep::Kind::offset && !std::exchange(is_looked_up, true)) {
+    const auto recorded = co_await record_transfers(call, payee);
+    if (!recorded) co_return tl::unexpected{recorded.error()};
+    if (recorded->version != seller->version) co_return true;
+  }
   if (step && step->kind == PayoutStep::Kind::transfer) {
     const auto blocked = co_await is_blocked(call, payee);
     if (!blocked) co_return blocked;
@@ -163,13 +170,6 @@ Task<bool> take_step(Invocation call, UserId payee, bool is_asked, bool& is_look
       if (!order) co_return tl::unexpected{order.error()};
     }
     co_return false;
-  }
-  // After a restore, or a reversal in the gateway's dashboard, the gateway knows more than the
-  // ledger.
-  if (step->kind != PayoutStep::Kind::offset && !std::exchange(is_looked_up, true)) {
-    const auto recorded = co_await record_transfers(call, payee);
-    if (!recorded) co_return tl::unexpected{recorded.error()};
-    if (recorded->version != seller->version) co_return true;
   }
   const Seller::Command start =
       Seller::StartStep{PayoutId{call.market.ids.new_payment_id(0).bytes()}, standing};

@@ -127,3 +127,24 @@ test('reconciliation finds a cent that moved differently, records a reversal by 
   shop.stripe.faults.set('GET /v1/balance_transactions', () => errorReply(403, 'invalid_request_error'));
   expect(await shop.reconcile()).toMatchObject({ exitCode: 0, progress: expect.stringContaining('Balances were not compared') as string });
 });
+
+test('a transfer that Stripe completes after its payee was blocked is posted during the block', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
+  const { currentUser } = await seller.caller.ok<{ currentUser: { id: string } }>('GET', '/api/users/currentuser');
+  await buy(first);
+  let complete: (() => unknown) | undefined;
+  shop.stripe.faults.set(transfer, (execute) => {
+    complete = execute;
+    return 'reset';
+  });
+  await release();
+  await shop.operator.call('POST', '/api/admin/payouts');
+  await shop.operator.ok('POST', `/api/admin/accounts/${currentUser.id}/block`, { reason: 'Fraud' });
+  await runPayouts();
+  complete?.();
+  expect(seller.account.balance).toBe(9500);
+  await runPayouts();
+  expect((await shop.reconcile()).output).not.toContain('(repaired)');
+  await expectBooksAgree(shop);
+});
