@@ -103,16 +103,20 @@ std::string verify_with_repeated_admissions() {
       });
 }
 
+bool mentions(const std::string& text, const char* part) {
+  return text.find(part) != std::string::npos;
+}
+
 // A run may end with every show cancelled, and then `verify` has no seats to count.
-std::string verify_with_placed(const std::function<void(Order::Placed&)>& change) {
+bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& change) {
   const auto change_show = [&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
   };
-  return verify_with<Order>(change_show) + verify_with<Order>(change_show, second_outcome());
-}
-
-bool mentions(const std::string& text, const char* part) {
-  return text.find(part) != std::string::npos;
+  for (Seed seed = 1; seed <= 8; ++seed)
+    if (mentions(verify_with<Order>(change_show, seed == 1 ? first_outcome() : run_shop(seed)),
+                 fault))
+      return true;
+  return false;
 }
 
 TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
@@ -150,17 +154,16 @@ TEST_CASE("verify finds a journal that breaks the rules of the door or of a show
   CHECK(verify_without<Ticket::Withdrawn>().find("P9") == std::string::npos);
   CHECK(mentions(verify_with_repeated_admissions(), "was admitted twice"));
   CHECK(mentions(verify_without<Ticket::Reissued>(), "was admitted with a void code"));
-  CHECK(mentions(verify_with_placed([](Order::Placed& placed) {
-                   placed.show->seats.back().ticket = ticket_at(placed.show->id, 999);
-                 }),
-                 "does not hold its ticket"));
-  const std::string crowded = verify_with_placed([](Order::Placed& placed) {
+  CHECK(verify_finds("does not hold its ticket", [](Order::Placed& placed) {
+    placed.show->seats.back().ticket = ticket_at(placed.show->id, 999);
+  }));
+  const auto crowd = [](Order::Placed& placed) {
     placed.buyer = {"one"};
     placed.show->limit_per_buyer = 1;
     for (OrderedSeat& seat : placed.show->seats) seat.capacity = 1;
-  });
-  CHECK(mentions(crowded, ": quota "));
-  CHECK(mentions(crowded, ": buyer one has"));
+  };
+  CHECK(verify_finds(": quota ", crowd));
+  CHECK(verify_finds(": buyer one has", crowd));
 }
 
 TEST_CASE("each bug in the product's rules is caught by the check that it breaks") {
