@@ -47,14 +47,14 @@ std::vector<Version> unmarked_in(std::string_view list, History history) {
 
 template <class R>
 std::string rows_hash(const Page<R>& page) {
-  std::string content(page.rows.size() * (decltype(R::id)::size + sizeof(Version)) + 1,
-                      page.next ? '+' : '.');
-  char* next = content.data();
+  std::string content;
+  content.reserve(page.rows.size() * (decltype(R::id)::size + sizeof(Version)) + 1);
   for (const auto& row : page.rows) {
-    next = std::copy(row.id.bytes().begin(), row.id.bytes().end(), next);
+    for (const auto byte : row.id.bytes()) content += static_cast<char>(byte);
     for (unsigned shift = 0; shift < 64; shift += 8)
-      *next++ = static_cast<char>((row.version >> shift) & 0xFF);
+      content += static_cast<char>((row.version >> shift) & 0xFF);
   }
+  content += page.next ? '+' : '.';
   return '"' + hex_hash(content) + '"';
 }
 
