@@ -1,7 +1,6 @@
 """Idempotency-Key and If-Match on every write operation."""
 import base64
 import re
-import time
 import unittest
 import uuid
 from concurrent.futures import ThreadPoolExecutor
@@ -10,7 +9,7 @@ from dataclasses import replace
 from call import content
 from cases import case_of
 from operations import WRITES
-from route_case import RouteCase
+from route_case import RouteCase, eventually
 
 CLUSTER = ("addNode removeNode drainNode undrainNode replaceNode setReplicas balanceLeads "
            "unbalanceLeads moveShard unmoveShard forceNode")
@@ -84,7 +83,6 @@ SELLERS_CODES = {"createCode", "editCode"}
 
 # Their address is erased once its mail is sent. The number of copies varies while that happens.
 ERASING = {"requestAddressChange"}
-ERASURE_S = 60
 
 
 def names_in(reasons):
@@ -175,10 +173,7 @@ class Conventions(RouteCase):
     def check_that_the_address_is_erased(self, operation):
         call = case_of(operation)(self)
         call.check(call.send(operation, Idempotency_Key=call.address))
-        deadline = time.monotonic() + ERASURE_S
-        while call.address.encode() in stored_bytes(call.shop):
-            self.assertLess(time.monotonic(), deadline, "the address is still stored")
-            time.sleep(0.2)
+        eventually("the erasure", lambda: call.address.encode() not in stored_bytes(call.shop))
 
     def test_a_repeat_takes_effect_once_and_its_key_stores_no_secret(self):
         secrets = []

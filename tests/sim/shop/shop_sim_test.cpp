@@ -49,15 +49,16 @@ const std::vector<std::string> counted_cases{
     "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
     "released early"};
 
-const Outcome& first_outcome() {
-  static const Outcome outcome = run_shop(1);
-  return outcome;
+const Outcome& outcome_of(Seed seed) {
+  static std::map<Seed, Outcome> played;
+  if (!played.contains(seed)) played.emplace(seed, run_shop(seed));
+  return played.at(seed);
 }
 
 // What `usher verify` reports if this had been recorded instead of each event.
 template <class A>
 std::string verify_with(const std::function<void(typename A::Event&)>& change,
-                        const Outcome& outcome = first_outcome()) {
+                        const Outcome& outcome = outcome_of(1)) {
   std::string all;
   for (const auto& disk : outcome.disks) {
     const MemoryStore store{disk};
@@ -78,11 +79,6 @@ std::string verify_with(const std::function<void(typename A::Event&)>& change,
   return all;
 }
 
-const Outcome& second_outcome() {
-  static const Outcome outcome = run_shop(2);
-  return outcome;
-}
-
 // A run may admit no ticket that has changed hands.
 template <class Lost>
 std::string verify_without() {
@@ -90,7 +86,7 @@ std::string verify_without() {
     if (Ticket::change_in<Lost>(event))
       std::get<Ticket::Amended>(event).change = Ticket::ResaleCapped{};
   };
-  return verify_with<Ticket>(lose) + verify_with<Ticket>(lose, second_outcome());
+  return verify_with<Ticket>(lose) + verify_with<Ticket>(lose, outcome_of(2));
 }
 
 // An admission takes the place of each one's undoing, so no seed has to admit a ticket again.
@@ -113,9 +109,7 @@ bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& 
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
   };
   for (Seed seed = 1; seed <= 8; ++seed)
-    if (mentions(verify_with<Order>(change_show, seed == 1 ? first_outcome() : run_shop(seed)),
-                 fault))
-      return true;
+    if (mentions(verify_with<Order>(change_show, outcome_of(seed)), fault)) return true;
   return false;
 }
 
@@ -131,7 +125,7 @@ TEST_CASE("every party has its money to the cent, and every ticket is with its h
   if (const char* bug = std::getenv("USHER_SHOP_BUG")) seeded_bug = bug;
   std::map<std::string, int> counts;
   for (Seed seed = first; seed <= last; ++seed) {
-    const Outcome outcome = seed == 1 ? first_outcome() : run_shop(seed);
+    const Outcome outcome = seed == 1 ? outcome_of(1) : run_shop(seed);
     const sim::Finding& found = outcome.finding;
     CHECK_MESSAGE(found.check.empty(),
                   "seed " << seed << ": " << found.check << ": " << found.what);
@@ -146,8 +140,8 @@ TEST_CASE("every party has its money to the cent, and every ticket is with its h
 
 TEST_CASE("a seed replays exactly") {
   const Outcome again = run_shop(1);
-  CHECK(again.trace_hash == first_outcome().trace_hash);
-  CHECK(again.counts == first_outcome().counts);
+  CHECK(again.trace_hash == outcome_of(1).trace_hash);
+  CHECK(again.counts == outcome_of(1).counts);
 }
 
 TEST_CASE("verify finds a journal that breaks the rules of the door or of a show") {
