@@ -213,6 +213,41 @@ TEST_CASE("a restored order does not pay for a resold ticket that was refunded l
   CHECK(sale.credit(owed) == 0);
 }
 
+TEST_CASE("the refund of a lost resale promises the whole price only if the ticket goes on sale") {
+  TicketResale resale;
+  resale.ticket = seat(0);
+  resale.to = OrderId::mint(0, slot, 7);
+  resale.price = Money{8'000};
+  const auto sent = Sale{Payouts::none}.run(Order::NoteResale{resale}).at(0);
+  Sale sale{Payouts::none};
+  sale.unknown = {{"re", sent.refund, Refund::Status::succeeded, sent.amount, "", sent.purpose}};
+  SUBCASE("the restored order still has the ticket") {
+    const Order::Observe listed{payment(1), Endpoint::list_refunds, RefundsReport{sale.unknown}};
+    CHECK(is_only(sale.run(listed), Endpoint::create_refund, 2'000));
+    CHECK(is_passed_on(sale.order, seat(0)));
+  }
+  SUBCASE("the ticket is resold again") {
+    resale.to = OrderId::mint(0, slot, 8);
+    CHECK(sale.run(Order::NoteResale{resale}).empty());
+    CHECK(sale.credit(refunds) == 8'000);
+    CHECK(sale.credit(owed) == 0);
+  }
+}
+
+TEST_CASE("a debt's refund does not reverse what a separate reversal is taking back") {
+  Sale sale{Payouts::direct, {10'000, 10'000}};
+  sale.dispute_is(Dispute::Status::lost, 20'000);
+  auto relist = sale.request({seat(0)});
+  relist.only_relists = true;
+  sale.run(relist);
+  sale.dispute_is(Dispute::Status::won, 20'000);
+  REQUIRE(sale.paid().refunds.size() == 1);
+  CHECK_FALSE(sale.last().reverses_transfer);
+  CHECK(is_only(sale.run(Order::FinishClearing{}), Endpoint::reverse_transfer, 10'000));
+  const Order::Observe reversed{payment(1), Endpoint::reverse_transfer, ReversalReport{{10'000}}};
+  CHECK(is_only(sale.run(reversed), Endpoint::create_refund, 10'000));
+}
+
 TEST_CASE("a reseller who was paid in another way does not keep the ticket after a restore") {
   Sale sale{Payouts::none, {10'000, 10'000}};
   const RefundsReport noted{{}, Money{8'000}, std::vector<std::uint64_t>{1}};

@@ -140,9 +140,13 @@ TimeMs next_return_time(const OrderChange& change) {
 }
 
 RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
-  // If a restore loses a resale, its reseller is refunded in full and the ticket goes on sale.
-  const bool relists = refund.relist || refund.origin == Refund::Origin::resale;
-  RefundPurpose purpose{{}, relists, refund.attempt.value_or(0), refund.reverses_transfer};
+  RefundPurpose purpose{{}, refund.relist, refund.attempt.value_or(0), refund.reverses_transfer};
+  // If a restore loses the resale, the ticket goes on sale and the rest of its price is owed. The
+  // refund itself pays a debt and promises nothing, because the ticket may be resold again by then.
+  if (refund.origin == Refund::Origin::resale) {
+    purpose.relist = true;
+    purpose.attempt = 1;
+  }
   const auto items = order.items();
   for (std::size_t line = 0; line < items.size(); ++line)
     if (refund.names(items[line].ticket)) purpose.lines.push_back(line);
@@ -281,11 +285,15 @@ void record_refund(OrderChange& change, Refund refund) {
   // An order under review makes no separate reversal.
   const bool is_advanced =
       payment.books && !books.needs_review && (is_operators || (books.is_advanced && !is_sellers));
+  // A separate reversal for the same debt may be under way, and the gateway would execute both.
+  const bool may_be_reversing =
+      refund.attempt || books.reverse_again_at ||
+      (is_sellers && payment.books && reversal_due(change.order(), payment));
   // After a bounce or a separate reversal, the seller's share may be with the shop already. A
   // refusal may mean that the seller's balance is short, and an advance must not depend on that
   // balance. The transfer is then reversed on its own.
   refund.reverses_transfer = moves_money && !payment.terms.destination.empty() &&
-                             payment.reversed == Money{} &&
+                             payment.reversed == Money{} && !may_be_reversing &&
                              !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
                              books.credited == Money{} && books.covers.empty() && !books.resale;
   const bool is_settled = !moves_money || books.counter;
