@@ -6318,7 +6318,7 @@ components:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: If-Match does not name the current ETag, code: stale_version}]}
     GatewayMismatch:
-      description: The gateway's reply is malformed or does not match the payment.
+      description: The gateway's reply is malformed or does not match the payment, or a restored shop is not reconciled yet.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}

@@ -66,6 +66,15 @@ Task<Seen<Order>> refund_order(Invocation call, OrderId id, RefundRequest reques
   co_return later ? later : order;
 }
 
+Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic topic) {
+  if (topic != SyncTopic::payment && all_nodes_read_release_0_4()) {
+    const auto reconciled = co_await book_cases::require_reconciled(call);
+    if (!reconciled) co_return tl::unexpected{reconciled.error()};
+  }
+  co_return co_await task_of(call.market.payments, &PaymentService::sync, payment, topic,
+                             call.deadline());
+}
+
 Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction) {
   if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
   const auto known = co_await book_cases::require_reconciled(call);

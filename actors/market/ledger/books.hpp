@@ -13,6 +13,10 @@ namespace usher {
 // Rejected as awaits_reconciliation after a restore.
 Task<Seen<Order>> refund_order(Invocation call, OrderId order, RefundRequest request);
 
+// PaymentService::sync. After a restore, reading refunds or disputes is rejected as
+// awaits_reconciliation, because their effect depends on the order in which they are recorded.
+Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic topic);
+
 // For the operator. The second answers with the number of orders that it changed, and can be
 // repeated after a failure. Both are rejected as awaits_reconciliation after a restore.
 Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction);

@@ -254,6 +254,10 @@ class Run {
     return {};
   }
 
+  bool awaits_earlier_sale(const Order::State& order) const {
+    return order.resale && unread_tickets_.contains(order.ticket.id);
+  }
+
   Step<void> confirm_and_repair(GatewayLedger& ledger, const PaymentDifferences& suspected) {
     const OrderId id = suspected.front().order.value();
     auto order = read_order(id);
@@ -261,7 +265,7 @@ class Run {
     PaymentDifferences confirmed = ledger.compare(id, *order->state);
     std::erase_if(confirmed, [&](const auto& each) { return !each.is_in(suspected); });
     std::set<PaymentId> payments;
-    if (!deferred_.contains(id))
+    if (!deferred_.contains(id) && !awaits_earlier_sale(*order->state))
       for (const auto& difference : confirmed) payments.insert(difference.payment);
     bool is_read = true;
     for (const PaymentId& payment : payments)
@@ -270,7 +274,10 @@ class Run {
     if (!order) return tl::unexpected{order.error()};
     const PaymentDifferences left = ledger.compare(id, *order->state);
     for (auto& difference : confirmed) difference.repaired = !difference.is_in(left);
-    if (!is_read && can_catch_up(ledger, *order->state, left)) is_caught_up_ = false;
+    if (!is_read && can_catch_up(ledger, *order->state, left)) {
+      is_caught_up_ = false;
+      for (const LineItem& line : order->state->items()) unread_tickets_.insert(line.ticket);
+    }
     append(status_.differences, confirmed);
     return {};
   }
@@ -410,6 +417,7 @@ class Run {
   // Orders that were partly refunded for a lost resale which this run leaves alone. Recording that
   // refund would send the rest of the price.
   std::set<OrderId> deferred_;
+  std::set<TicketId> unread_tickets_;  // of orders whose news this run failed to read
   bool may_recover_ = false;
   bool is_caught_up_ = true;  // the journal has everything that this run can give it
 };

@@ -1,5 +1,6 @@
 #include "http/routes/sales/payment_access.hpp"
 
+#include "actors/market/ledger/books.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/sessions.hpp"
@@ -9,8 +10,8 @@ namespace usher::http {
 
 asio::awaitable<Answered<Seen<Order>>> sync_payment(Context& context, PaymentLocation payment,
                                                     SyncTopic topic) {
-  return result_of(context.market.payments, &PaymentService::sync, payment, topic,
-                   gateway_deadline(context));
+  const Invocation call{context.market, Principal::the_operator(), context.options.payment_wait_ms};
+  return result_of(sync_order(call, payment, topic));
 }
 
 asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context,

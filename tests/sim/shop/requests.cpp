@@ -1,6 +1,7 @@
 #include "tests/sim/shop/requests.hpp"
 
 #include "actors/market/admission/resale.hpp"
+#include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -99,7 +100,7 @@ Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topi
   const auto found =
       co_await task_of(payments, &PaymentService::locate, reference, call.deadline());
   if (!found) co_return tl::unexpected{found.error()};
-  co_return co_await task_of(payments, &PaymentService::sync, *found, topic, call.deadline());
+  co_return co_await sync_order(call, *found, topic);
 }
 
 Task<Page<OrderRow>> all_orders(Invocation call) {

@@ -205,6 +205,7 @@ std::string first_difference(const ReconciliationStatus& status) {
 void recover(Shop& shop) {
   shop.bank.faults_one_in = shop.dice.one_in(2) ? 8 : 0;
   const bool cancels_first = !shop.dice.one_in(4);
+  for (int i = 0; i < 20; ++i) shop.client.start(deliver_webhook(shop));
   pass(shop, shop.dice.between(0, 3'000));
   if (cancels_first) await(shop, repeat_cancellations(shop));
   const ReconciliationStatus first = reconcile_restored_shop(shop);

@@ -111,6 +111,35 @@ test('a chargeback that was won after the backup does not add up with a later re
   await expectBooksAgree(shop);
 });
 
+test('a resale’s chargeback is recorded only after the earlier sale’s late win, whatever arrives first', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { ledger, webhooks, faults } = shop.stripe;
+  const { first, buy, resell } = await Parties.gather(shop);
+  const sale = await buy(first);
+  const resale = await resell(sale);
+  const dispute = ledger.openDispute(sale.intent);
+  ledger.closeDispute(dispute, 'lost');
+  await expect.poll(() => webhooks.pending).toBe(0);
+  const restore = await shop.backUp();
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  await expect.poll(() => webhooks.pending).toBe(0);
+
+  await restore();
+  ledger.closeDispute(ledger.openDispute(resale.intent), 'lost');
+  expect((await shop.operator.call('POST', `/api/orders/${resale.id}/payment/sync`, {})).code).toBe('awaits_reconciliation');
+  faults.set('GET /v1/disputes', (execute, { params }) => (params.charge === sale.intent.latest_charge ? errorReply(500, 'api_error') : execute()));
+  await recover(shop);
+  expect(await isWaiting(shop)).toBe(true);
+  expect(await resale.sale()).toMatchObject({ disputes: [] });
+  expect(webhooks.pending).toBeGreaterThan(0);
+  faults.clear();
+  await recover(shop);
+  await expect.poll(() => webhooks.pending).toBe(0);
+  await expect.poll(() => sale.sale()).toMatchObject({ refunded: 0, owed: 0, items: [{ status: 'valid' }] });
+  await expectBooksAgree(shop);
+});
+
 test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
   const shop = await openShop({ settings: { 'payments.reconcile_every': '1s' } });
   const { seller, buyer } = await Purchase.paid(shop);

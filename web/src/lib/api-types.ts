@@ -4103,7 +4103,7 @@ export interface components {
          *     - `awaits_reconciliation`: A backup was restored, and no money moves until a reconciliation has finished.
          *     - `invalid_instruction`: The instruction is not `pay`, `release` or `accept`.
          *     - `too_many_refunds`: The payment has reached its limit of refund attempts.
-         *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
+         *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment, or a restored shop is not reconciled yet. Nothing was changed.
          *     - `seller_not_ready`: The seller has not finished setting up payouts.
          *     - `connect_disabled`: This shop does not use payout accounts.
          *     - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
