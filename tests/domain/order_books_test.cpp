@@ -221,10 +221,17 @@ TEST_CASE("the refund of a lost resale promises the whole price only if the tick
   const auto sent = Sale{Payouts::none}.run(Order::NoteResale{resale}).at(0);
   Sale sale{Payouts::none};
   sale.unknown = {{"re", sent.refund, Refund::Status::succeeded, sent.amount, "", sent.purpose}};
+  const Order::Observe listed{payment(1), Endpoint::list_refunds, RefundsReport{sale.unknown}};
   SUBCASE("the restored order still has the ticket") {
-    const Order::Observe listed{payment(1), Endpoint::list_refunds, RefundsReport{sale.unknown}};
-    CHECK(is_only(sale.run(listed), Endpoint::create_refund, 2'000));
+    CHECK(sale.run(listed).empty());
+    CHECK(is_only(sale.run(Order::FinishClearing{}), Endpoint::create_refund, 2'000));
     CHECK(is_passed_on(sale.order, seat(0)));
+  }
+  SUBCASE("the resale is completed after its refund is recorded") {
+    CHECK(sale.run(listed).empty());
+    CHECK(sale.run(Order::NoteResale{resale}).empty());
+    CHECK(sale.run(Order::FinishClearing{}).empty());
+    CHECK(sale.credit(owed) == 0);
   }
   SUBCASE("the ticket is resold again") {
     resale.to = OrderId::mint(0, slot, 8);
@@ -241,11 +248,26 @@ TEST_CASE("a debt's refund does not reverse what a separate reversal is taking b
   relist.only_relists = true;
   sale.run(relist);
   sale.dispute_is(Dispute::Status::won, 20'000);
+  REQUIRE(sale.run(Order::FinishClearing{}).at(0).endpoint == Endpoint::reverse_transfer);
+  CHECK(sale.run(Order::Observe{payment(1), Endpoint::list_refunds, RefundsReport{}}).empty());
   REQUIRE(sale.paid().refunds.size() == 1);
   CHECK_FALSE(sale.last().reverses_transfer);
-  CHECK(is_only(sale.run(Order::FinishClearing{}), Endpoint::reverse_transfer, 10'000));
   const Order::Observe reversed{payment(1), Endpoint::reverse_transfer, ReversalReport{{10'000}}};
   CHECK(is_only(sale.run(reversed), Endpoint::create_refund, 10'000));
+}
+
+TEST_CASE("a ticket does not come back while a returned refund is requested again") {
+  Sale sale{Payouts::none, {10'000, 10'000}};
+  sale.dispute_is(Dispute::Status::won, 20'000);
+  auto most = sale.request();
+  most.amount = Money{19'000};
+  sale.run(most);
+  sale.refund_is(Refund::Status::succeeded);
+  sale.run(sale.request({seat(1)}));
+  sale.refund_is(Refund::Status::failed);
+  REQUIRE(sale.order.find_return(seat(0)));
+  CHECK(is_only(sale.run(sale.request({seat(1)})), Endpoint::create_refund, 1'000));
+  CHECK_FALSE(is_paid_again(sale.order, seat(0)));
 }
 
 TEST_CASE("a reseller who was paid in another way does not keep the ticket after a restore") {
@@ -352,6 +374,20 @@ TEST_CASE("a refund that waits for cover ends when a chargeback has paid the buy
   sale.dispute_is(Dispute::Status::lost, 10'000);
   CHECK(sale.last().status == Refund::Status::failed);
   CHECK_FALSE(sale.order.is_unsettled(sale.paid(), ReminderName::refund));
+}
+
+TEST_CASE(
+    "a request that a partial chargeback ends frees its ticket and the money that covered it") {
+  Sale sale{Payouts::held};
+  sale.release();
+  sale.run(sale.request());
+  sale.run(Order::Offset{payment(1), Money{9'500}, Money{5'000}, false});
+  sale.dispute_is(Dispute::Status::lost, 2'000);
+  CHECK(sale.last().status == Refund::Status::failed);
+  REQUIRE(sale.order.awaits_clearing());
+  sale.run(Order::FinishClearing{});
+  CHECK(sale.credit(held) == 0);
+  CHECK(sale.credit(payable) == 7'600);
 }
 
 TEST_CASE("moving a show earlier does not release its proceeds earlier") {
@@ -547,8 +583,8 @@ TEST_CASE("a ticket goes back to the seller if the earlier sale is not paid eith
   chain.first.run(Order::UndoResale{seat(0)});
   CHECK(chain.first.order.returns.at(0).relisted);
   // The seat may be sold again, so a late win is the buyer's.
-  CHECK(is_only(chain.first.dispute_is(Dispute::Status::won, 10'000), Endpoint::create_refund,
-                10'000));
+  chain.first.dispute_is(Dispute::Status::won, 10'000);
+  CHECK(is_only(chain.first.run(Order::FinishClearing{}), Endpoint::create_refund, 10'000));
 }
 
 TEST_CASE("a seller cannot refund by amount what a resale has paid") {
@@ -606,6 +642,7 @@ TEST_CASE("after a late win, the refund for a relisted ticket does not name a vo
   relisting.only_relists = true;
   sale.run(relisting);
   sale.dispute_is(Dispute::Status::won, 10'000);
+  sale.run(Order::FinishClearing{});
   CHECK(sale.paid().refunds.at(0).amount.minor == 6'000);
   CHECK(sale.paid().refunds.at(0).tickets == std::vector{seat(0)});
 }
@@ -618,6 +655,7 @@ TEST_CASE("a refund that also pays for a relisted ticket names it, for a restore
   sale.run(relisting);
   sale.dispute_is(Dispute::Status::won, 10'000);
   sale.run(Order::Reinstate{seat(1)});
+  sale.run(Order::FinishClearing{});
   sale.refund_is(Refund::Status::failed);
   sale.run(sale.request({seat(1)}, true));
   CHECK(sale.paid().refunds.back().amount.minor == 10'000);

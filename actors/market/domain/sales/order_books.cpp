@@ -181,6 +181,11 @@ bool is_retry_due(const Order::State& order, const Order::Payment& payment, Time
       balances_of(order, payment)[LedgerAccount::owed] == 0 ||
       !book_rules::can_retry(order, payment))
     return false;
+  // Clearing may find that such a ticket was resold instead, and then less is owed for it.
+  const auto has_left = [&](const TicketReturn& each) {
+    return has_left_unnamed(order, payment, each.ticket);
+  };
+  if (payment.books->clear_at && std::ranges::any_of(order.returns, has_left)) return false;
   const DurationMs after_refusal_ms = delay_after_refusals(book_rules::attempts_of(payment) + 1);
   int bounces = 0;
   // What came back before the operator paid in another way is settled.
@@ -209,12 +214,15 @@ std::vector<Order::Event> follow_books(const Order::State& order, bool needs_cle
     return {};
   auto decided = book_rules::for_each_charge(order, now, [&](OrderChange& change) {
     if (!change.payment().books) return;
-    if (needs_clearing && change.order().captured_payment() == &change.payment())
+    const bool needs_review = change.payment().books->needs_review;
+    // This comes first, because a withdrawn refund frees its tickets and its money.
+    if (!needs_review) book_rules::follow_waiting_refunds(change);
+    if (change.order().captured_payment() == &change.payment() &&
+        (needs_clearing || (change.has_events() && changes_chain(order, change.order()))))
       book_rules::edit_books(
           change, [now](Books& books) { books.clear_at = books.clear_at.value_or(now); });
-    if (change.payment().books.value().needs_review) return;
+    if (needs_review) return;
     book_rules::credit_proceeds(change);
-    book_rules::follow_waiting_refunds(change);
     if (listed && *listed == change.payment().id &&
         is_retry_due(change.order(), change.payment(), now))
       book_rules::retry_debt(change);

@@ -313,10 +313,13 @@ bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) 
   if (!has_returned_an_amount(order, payment)) return false;
   const bool follows_debts = payment.books && !order.is_called_off;
   std::int64_t returned = returned_of(payment);
-  if (follows_debts)
-    returned += unsent_debt(order, payment).minor + sum_of(payment.refunds, [](const Refund& each) {
-                  return each.attempt && each.status == Refund::Status::requested;
-                });
+  if (follows_debts) {
+    // A request may still be refused, so only the debt that it finds counts.
+    Order::Payment answered = payment;
+    std::erase_if(answered.refunds,
+                  [](const Refund& each) { return each.status == Refund::Status::requested; });
+    returned += unsent_debt(order, answered).minor;
+  }
   return returned >= order.total().minor;
 }
 

@@ -4,9 +4,21 @@
 
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
+namespace {
+
+// A restored order may learn of a resale's refund before that resale is completed again.
+bool debt_depends_on_resale(const OrderId& id, const Order::State& order, const TicketId& ticket_id,
+                            const Ticket::State& ticket) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && ticket.is_being_resold() && ticket.sale()->order == id &&
+         has_left_unnamed(order, *payment, ticket_id);
+}
+
+}  // namespace
 
 const OrderId* ClearingBatch::order_in(const Allocator::Command& command) {
   if (const auto* clear = std::get_if<Allocator::Clear>(&command)) return &clear->order;
@@ -108,6 +120,8 @@ Answered<void> ClearingBatch::clear(const OrderId& id, const Order::RequestRefun
   for (const LineItem& line : lines) {
     is_finished = undo_unpaid_resales(line.ticket) && is_finished;
     is_finished = reinstate(line.ticket) && is_finished;
+    if (debt_depends_on_resale(id, *order(id), line.ticket, *ticket(line.ticket)))
+      is_finished = false;
     pass_on_proceeds(line.ticket);
     restrict(line.ticket);
   }
