@@ -20,6 +20,7 @@ void expect_no_reminders(Shop& shop);
 Story compare_ledger(Shop& shop, Finding& difference);
 // What every party has at the bank, once all debts can be paid.
 void compare_parties(Shop& shop, Finding& difference);
+Story find_unsettled_orders(Shop& shop, Finding& difference);
 // Adds the orders whose money the shop and the bank do not have at rest.
 Story explain(Shop& shop, Finding& difference);
 

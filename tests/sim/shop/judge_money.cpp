@@ -124,6 +124,7 @@ Story explain(Shop& shop, Finding& difference) {
       Sale& sale = shop.books.sales.at(row.id);
       const bool is_suspect =
           difference.what.find("of order " + row.id.hex()) != std::string::npos ||
+          (difference.check == "parties" && posted[held] != 0) ||
           shop.bank.paid_with_card(row.id) < sale.paid_by_hand;
       if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment) &&
           !is_suspect && !row.state.is_unsettled(payment, ReminderName::refund))
@@ -158,6 +159,16 @@ Story compare_ledger(Shop& shop, Finding& difference) {
   for (const auto& [order, amount] : expected.debts) debts.insert(order);
   co_await compare_list(shop, MoneyList::debts, debts, difference);
   co_await compare_list(shop, MoneyList::disputes, expected.disputed, difference);
+  co_return Done{};
+}
+
+// Every party may have its money while an offset still stands in for a refused reversal.
+Story find_unsettled_orders(Shop& shop, Finding& difference) {
+  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  for (const OrderRow& row : orders.value().rows)
+    for (const Order::Payment& payment : row.state.payments)
+      if (difference.check.empty() && row.state.is_unsettled(payment, ReminderName::refund))
+        difference = Finding{"reminders", "a payment of order " + row.id.hex() + " is not settled"};
   co_return Done{};
 }
 

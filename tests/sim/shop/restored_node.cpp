@@ -12,12 +12,14 @@ namespace usher::sim::shop {
 
 std::shared_ptr<MemoryDisk> restore_until(const MovingCluster& cluster, TimeMs until) {
   const auto nodes = nodes_in(cluster.running());
+  // The commits of one simulated millisecond are a microsecond apart.
+  const CommitStamp last_us = until * 1'000 + 999;
   ShardSources sources(MovingCluster::shard_count);
   for (ShardNumber shard = 0; shard < MovingCluster::shard_count; ++shard) {
     for (const NodeNumber node : nodes)
       if (const Journal& journal = *cluster.at(node).journal; journal.holds(shard))
         keep_most_advanced(sources[shard], local_source(journal, shard));
-    sources[shard] = cut_after(until * 1'000, shard, sources[shard].value(), {}).value();
+    sources[shard] = cut_after(last_us, shard, sources[shard].value(), {}).value();
   }
   auto disk = std::make_shared<MemoryDisk>();
   MemoryStore store{disk};

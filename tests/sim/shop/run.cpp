@@ -130,7 +130,10 @@ void audit(Shop& shop, bool is_final) {
     await(shop, pay_payees(shop));
     difference = {};
     await(shop, compare_ledger(shop, difference));
-    if (is_final) compare_parties(shop, difference);
+    if (is_final) {
+      compare_parties(shop, difference);
+      await(shop, find_unsettled_orders(shop, difference));
+    }
     if (difference.check.empty()) return;
   }
   await(shop, explain(shop, difference));
