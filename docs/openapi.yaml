@@ -1286,6 +1286,7 @@ paths:
         '402': {$ref: '#/components/responses/Declined'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/AwaitsReconciliation'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2218,7 +2219,7 @@ paths:
         '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
-          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          description: "`ticket_used`, `resale_in_progress`, `too_many_reissues` or `awaits_reconciliation`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '410':
           description: "`ticket_void`."
@@ -6297,7 +6298,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
-          example: {errors: [{message: No money moves until the restored shop is reconciled, code: awaits_reconciliation}]}
+          example: {errors: [{message: "Refunds, resales and payouts wait until the restored shop is reconciled", code: awaits_reconciliation}]}
     Gone:
       description: The cursor belongs to a different event history; start over without it.
       content:

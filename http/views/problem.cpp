@@ -129,7 +129,7 @@ ErrorAnswer answer_to(Rejection rejection) {
           "which a refund without an amount pays, and for a seller the price of any resold ticket"};
     case Rejection::awaits_reconciliation:
       return {409, code::awaits_reconciliation,
-              "No money moves until the restored shop is reconciled"};
+              "Refunds, resales and payouts wait until the restored shop is reconciled"};
     case Rejection::role_forbids:
       return {403, code::role_forbids, "Your role in this organisation does not allow this"};
     case Rejection::organisation_blocked:

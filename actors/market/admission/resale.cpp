@@ -3,6 +3,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
@@ -31,6 +32,8 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
   if (order_of_guest(call.user()))
     co_return rejected_as(Rejection::account_required,
                           "Add the order to an account to resell a ticket");
+  const auto reconciled = co_await require_reconciled(call);
+  if (!reconciled) co_return tl::unexpected{reconciled.error()};
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
   if (!pass.ticket.listing.show) co_return co_await if_refundable(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);

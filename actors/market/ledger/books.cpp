@@ -4,10 +4,12 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/task_group.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
+#include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -16,13 +18,6 @@ namespace book_cases {
 namespace {
 
 constexpr std::size_t orders_at_once = 64;
-
-Task<std::monostate> require_reconciled(Invocation call) {
-  const auto waits = co_await awaits_reconciliation(call);
-  if (!waits) co_return tl::unexpected{waits.error()};
-  if (*waits) co_return rejected_as(Rejection::awaits_reconciliation);
-  co_return std::monostate{};
-}
 
 Task<Seen<Order>> open_books(Invocation call, OrderId id) {
   const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
@@ -50,8 +45,8 @@ bool would_change(const Order::State& order, Order::Instruction instruction, Tim
 Task<Seen<Order>> refund_order(Invocation call, OrderId id, RefundRequest request) {
   Market& market = call.market;
   request.member = call.caller.user.value_or(UserId{});
-  if (all_nodes_read_release_0_4() && !request.void_reason) {
-    const auto known = co_await book_cases::require_reconciled(call);
+  if (!request.void_reason) {
+    const auto known = co_await require_reconciled(call);
     if (!known) co_return tl::unexpected{known.error()};
   }
   auto order =
@@ -67,8 +62,8 @@ Task<Seen<Order>> refund_order(Invocation call, OrderId id, RefundRequest reques
 }
 
 Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic topic) {
-  if (topic != SyncTopic::payment && all_nodes_read_release_0_4()) {
-    const auto reconciled = co_await book_cases::require_reconciled(call);
+  if (topic != SyncTopic::payment) {
+    const auto reconciled = co_await require_reconciled(call);
     if (!reconciled) co_return tl::unexpected{reconciled.error()};
   }
   co_return co_await task_of(call.market.payments, &PaymentService::sync, payment, topic,
@@ -77,14 +72,16 @@ Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic
 
 Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction) {
   if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
-  const auto known = co_await book_cases::require_reconciled(call);
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  const auto known = co_await require_reconciled(call);
   if (!known) co_return tl::unexpected{known.error()};
   co_return co_await book_cases::instruct(call, order, instruction);
 }
 
 Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction instruction) {
   if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
-  const auto known = co_await book_cases::require_reconciled(call);
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  const auto known = co_await require_reconciled(call);
   if (!known) co_return tl::unexpected{known.error()};
   std::size_t changed = 0;
   PageRequest wanted{book_cases::orders_at_once, {}, "ledger"};

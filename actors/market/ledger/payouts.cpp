@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -225,14 +228,6 @@ Task<std::set<UserId>> payees_to_settle_with(Invocation call) {
 }  // namespace
 }  // namespace payouts
 
-Task<bool> awaits_reconciliation(Invocation call) {
-  if (call.market.ledger.gateway().mode() == PaymentMode::sandbox) co_return false;
-  const auto treasury =
-      co_await task_of(call.market.ledger, &LedgerService::treasury, call.deadline());
-  if (!treasury) co_return tl::unexpected{treasury.error()};
-  co_return treasury->state->restored_at.has_value();
-}
-
 Task<LedgerSums> sums_of(Invocation call, std::optional<UserId> payee, PaymentMode mode) {
   const auto months = co_await task_of(call.market.ledger, &LedgerService::months_of, payee);
   if (!months) co_return tl::unexpected{months.error()};
@@ -260,9 +255,9 @@ Task<Seen<Seller>> record_transfers(Invocation call, UserId payee) {
 
 Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
   if (!call.market.ledger.gateway().admin()) co_return std::monostate{};
-  const auto waits = co_await awaits_reconciliation(call);
-  if (!waits) co_return tl::unexpected{waits.error()};
-  if (*waits) co_return rejected_as(Rejection::awaits_reconciliation);
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  auto reconciled = co_await require_reconciled(call);
+  if (!reconciled) co_return reconciled;
   co_return co_await payouts::take_steps(call, payee, is_asked);
 }
 

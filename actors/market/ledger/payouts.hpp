@@ -12,10 +12,6 @@
 
 namespace usher {
 
-// Whether a restore has not been reconciled yet. Until then no payout is made and no refund
-// started. A gateway that keeps no records is never reconciled, so there it is false.
-Task<bool> awaits_reconciliation(Invocation call);
-
 // Over all months, in one mode.
 Task<LedgerSums> sums_of(Invocation call, std::optional<UserId> payee, PaymentMode mode);
 

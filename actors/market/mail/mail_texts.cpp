@@ -315,7 +315,8 @@ MailText Letter::text() const {
           say("Payout taken back"),
           line("{amount} of a payout has been taken back from your Stripe account.\nThis happens "
                "when a sale is refunded, charged back or undone after it was paid out. After a "
-               "technical fault, an early payout may also be held again until its usual date.") +
+               "technical fault, a payout may also be held again until it is due and no dispute is "
+               "open.") +
               url(sales_page())};
     case MailKind::show_cancelled:
       return cancellation();

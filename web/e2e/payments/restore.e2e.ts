@@ -140,6 +140,26 @@ test('a resale’s chargeback is recorded only after the earlier sale’s late w
   await expectBooksAgree(shop);
 });
 
+test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until the restored shop knows of its refunds', async (mode) => {
+  const shop = await openShop({ settings: mode === 'off' ? {} : payoutSettings(mode) });
+  const payee = async () => (mode === 'off' ? shop.person() : (await onboardedSeller(shop)).seller);
+  const [seller, buyer, next] = [await payee(), await payee(), await shop.person()];
+  const [refunded, offered] = [await Purchase.paid(shop, { seller, buyer }), await Purchase.paid(shop, { seller, buyer })];
+  const offer = ({ ticketId }: Purchase) => buyer.call('POST', `/api/tickets/${ticketId}/resale`, { price: 15 });
+  await offer(offered);
+  const restore = await shop.backUp();
+  await refunded.refund();
+  await restore();
+
+  expect((await offer(refunded)).code).toBe('awaits_reconciliation');
+  const { id } = await next.ok('POST', '/api/orders', { ticketId: offered.ticketId });
+  const pay = () => next.call('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
+  expect((await pay()).code).toBe('awaits_reconciliation');
+  await recover(shop);
+  expect(await refunded.sale()).toMatchObject({ refunded: 20, items: [{ status: 'void' }] });
+  expect((await pay()).status).toBe(201);
+});
+
 test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
   const shop = await openShop({ settings: { 'payments.reconcile_every': '1s' } });
   const { seller, buyer } = await Purchase.paid(shop);
@@ -546,6 +566,25 @@ test.each(['account', 'gift', 'resale'])('without payouts the giver and the rese
   await recover(shop);
   await expect.poll(spent).toEqual([0, 0]);
   for (const address of [email, await addressOf({ caller: giver })]) expect((await inbox.take(address, /^Resale undone/)).text).toContain('technical fault');
+});
+
+test('without payouts a reseller gets only the resale’s price, although its refund is found before its payment', async () => {
+  const shop = await openShop();
+  const bought = await Purchase.paid(shop, { card: 'pm_card_pendingRefund' });
+  const { buyer: reseller, ticketId } = bought;
+  await reseller.ok('POST', `/api/tickets/${ticketId}/resale`, { price: 15 });
+  const buyer = await shop.person();
+  const { id } = await buyer.ok('POST', '/api/orders', { ticketId });
+  // A pending refund makes the restored order read its refunds by itself.
+  await bought.refund({ amount: 1 });
+  const restore = await shop.backUp();
+  await buyer.ok('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
+  await expect.poll(bought.refunds).toHaveLength(2);
+  await restore();
+  await expect.poll(async () => (await bought.sale()).refunds.length).toBeGreaterThan(1);
+  await recover(shop);
+  expect(await bought.sale()).toMatchObject({ owed: 16, refunds: [{ amount: 1 }, { amount: 15 }] });
+  expect(await buyer.ok('GET', `/api/orders/${id}/payment`)).toMatchObject({ items: [{ status: 'valid' }] });
 });
 
 test('without payouts a seller hears of a lost sale, and mail to someone without an address is listed as failed', async () => {

@@ -4103,7 +4103,7 @@ export interface components {
          *     - `awaits_reconciliation`: A backup was restored, and no money moves until a reconciliation has finished.
          *     - `invalid_instruction`: The instruction is not `pay`, `release` or `accept`.
          *     - `too_many_refunds`: The payment has reached its limit of refund attempts.
-         *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment, or a restored shop is not reconciled yet. Nothing was changed.
+         *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
          *     - `seller_not_ready`: The seller has not finished setting up payouts.
          *     - `connect_disabled`: This shop does not use payout accounts.
          *     - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
@@ -6368,7 +6368,7 @@ export interface components {
                  * @example {
                  *       "errors": [
                  *         {
-                 *           "message": "No money moves until the restored shop is reconciled",
+                 *           "message": "Refunds, resales and payouts wait until the restored shop is reconciled",
                  *           "code": "awaits_reconciliation"
                  *         }
                  *       ]
@@ -6436,7 +6436,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description The gateway's reply is malformed or does not match the payment. */
+        /** @description The gateway's reply is malformed or does not match the payment, or a restored shop is not reconciled yet. */
         GatewayMismatch: {
             headers: {
                 [name: string]: unknown;
@@ -8290,6 +8290,7 @@ export interface operations {
             402: components["responses"]["Declined"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["AwaitsReconciliation"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -9681,7 +9682,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
-            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            /** @description `ticket_used`, `resale_in_progress`, `too_many_reissues` or `awaits_reconciliation`. */
             409: {
                 headers: {
                     [name: string]: unknown;

@@ -67,7 +67,7 @@ function Amounts({ amounts }: { amounts: SellerBalance['live'] }): ReactNode {
       <Figures large figures={names.map((name) => [amountNames()[name], amounts[name]])} />
       {amounts.debt > 0 && (
         <Notice tone="wait" title={t`You owe the shop ${{ amount: money(amounts.debt, currency) }}`}>
-          {t`A sale was refunded or charged back after it had been paid out. The debt is taken from your Stripe balance or from your next proceeds.`}
+          {t`A sale was refunded or charged back after it had been paid out, or a technical fault has undone a sale or a payout. The debt is taken from your Stripe balance or from your next proceeds.`}
         </Notice>
       )}
     </>

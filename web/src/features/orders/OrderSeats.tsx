@@ -35,7 +35,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
             <li key={id}>
               <span>
                 <bdi>{seat ? seatText({ section, row, seat }) : t`General admission`}</bdi>
-                <small className="soft">{[category, (price === 0 || !order.refundStatus) && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
+                <small className="soft">{[category, (price === 0 || order.refundStatus !== 'succeeded') && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
               </span>
               {money(price, currency)}
             </li>
