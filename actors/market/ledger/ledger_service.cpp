@@ -9,6 +9,7 @@
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/door.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 #include "persistence/journal/after_restore.hpp"
 
 namespace usher {
@@ -289,10 +290,10 @@ void LedgerService::treasury(TimeMs deadline, Callback<Seen<Treasury>> done) con
   const auto open = [this, deadline, done](const Answered<Seen<Treasury>>& known) {
     if (known || !is(known.error(), Rejection::not_found)) return done(known);
     const Runtime& runtime = queries_.runtime();
-    Epoch newest = 0;
+    Epoch newest = runtime.replicator->newest_epoch();  // a follower has no open shard
     for (ShardNumber shard = 0; shard < shard_count(); ++shard)
       newest = std::max(newest, runtime.epochs[shard].load());
-    if (newest == 0) return done(failed_with(Failure::unavailable));  // it leads no shard
+    if (newest == 0) return done(failed_with(Failure::unavailable));  // it has no replica yet
     ask_treasury(Treasury::Open{newest >= epochs_after_loss}, {deadline, std::nullopt}, done);
   };
   queries_.door().get<Treasury>(the_treasury, deadline, open);

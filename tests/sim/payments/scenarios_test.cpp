@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -153,6 +154,16 @@ TEST_CASE_FIXTURE(Shop, "the webhook of a refund may come before that of its pay
   gateway.finish_challenge(at.payment, true);
   gateway.refund_in_dashboard(at.payment, price);
   CHECK(sync(at, SyncTopic::refunds).value().state->find_return(listed));
+}
+
+TEST_CASE("a node that leads no shard can tell that the shop was not restored") {
+  Shop shop{3};
+  shop.options.shard_count = 1;
+  shop.open();
+  const NodeNumber leader = shop.members[0]->node->runtime().leaders[0];
+  const Invocation call{shop.members[leader % 3]->node->market(), {}, 3'000};
+  REQUIRE(may_await_reconciliation(call.market));
+  CHECK(shop.await<std::monostate>([&](auto done) { require_reconciled(call)(done); }));
 }
 
 TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both sales") {
