@@ -14,9 +14,10 @@ namespace ledger_routes {
 namespace {
 
 constexpr std::string_view entries_path = "/api/admin/ledger/entries";
-// A page of entries ends with the part that reaches either limit.
+// A page of entries ends with the part that reaches one of these limits.
 constexpr std::size_t page_entries = 1'000;
 constexpr int page_parts_max = 64;
+constexpr std::uint64_t page_records = 16'384;  // most records of the journal have no entry
 
 // GET /api/admin/ledger  ->  200 | 401 | 503
 asio::awaitable<Response> get_ledger(Context& context, const Request& request) {
@@ -82,8 +83,9 @@ asio::awaitable<Response> list_entries(Context& context, const Request& request)
   JsonWriter json{body};
   json.begin_array();
   std::size_t entries = 0;
-  for (int parts = 0;
-       place.shard < ledger.shard_count() && entries < page_entries && parts < page_parts_max;
+  std::uint64_t records = 0;
+  for (int parts = 0; place.shard < ledger.shard_count() && entries < page_entries &&
+                      records < page_records && parts < page_parts_max;
        ++parts) {
     auto reading = result_of(ledger, &LedgerService::read, place.shard, place.from);
     const auto part = co_await std::move(reading);
@@ -91,6 +93,7 @@ asio::awaitable<Response> list_entries(Context& context, const Request& request)
     for (const LedgerLine& line : part->lines)
       write_ledger_line(json, line, context.options.currency());
     entries += part->lines.size();
+    records += part->records_read;
     if (!part->next) ++place.shard;
     place.from = part->next.value_or(0);
   }

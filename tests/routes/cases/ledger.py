@@ -84,8 +84,13 @@ def list_stranded_tickets(shop):
 
 
 def list_ledger_entries(shop):
+    def entries_from(path="/api/admin/ledger/entries"):
+        page = shop.node.get(path, OPERATOR)
+        return page.json + (entries_from(page.next_path) if "Link" in page.headers else [])
+
     order = shop.large_sale[2]
-    return Call(shop, OPERATOR, wanted=includes({"orderId": order, "cause": "payment"}))
+    return Call(shop, OPERATOR, read=entries_from,
+                wanted=includes({"orderId": order, "cause": "payment"}))
 
 
 def instruct_order(shop):

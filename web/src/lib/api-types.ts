@@ -3451,7 +3451,7 @@ export interface paths {
         /**
          * The ledger's entries, for an export.
          * @description The entries come shard by shard, in the order in which each shard recorded them. The server
-         *     chooses the size of a page, which is at most about 5,000 entries. While `hasUnopenedBooks` is
+         *     chooses the size of a page, which is at most about 5,000 entries and may be empty. While `hasUnopenedBooks` is
          *     true, a payment's `opening` entry may be listed twice: keep the first.
          */
         get: operations["listLedgerEntries"];

@@ -129,6 +129,7 @@ Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offs
   const auto records = journal.read_shard(shard, from, ledger_lines::part_records_max);
   if (!records) return failed_with(Failure::unavailable);
   LedgerPart part;
+  part.records_read = records->size();
   for (const Record& record : *records) {
     auto line = line_in(journal, record);
     if (!line) return tl::unexpected{line.error()};

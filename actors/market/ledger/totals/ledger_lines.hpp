@@ -49,6 +49,7 @@ struct LedgerLine {
 struct LedgerPart {
   std::vector<LedgerLine> lines;
   std::optional<Offset> next;  // nullopt: the log ends here
+  std::uint64_t records_read = 0;
 };
 [[nodiscard]] Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard,
                                                Offset from);
