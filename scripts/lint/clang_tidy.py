@@ -13,9 +13,9 @@ from pathlib import Path
 COMPILE_COMMANDS = Path("build/dev/compile_commands.json")
 ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
 # These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
-# lists that the runtime has, and the runtime's tests and the explorer define their own actors.
+# lists that the runtime has, and the runtime's tests and the races define their own actors.
 SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters",
-            "tests/explore": "explorer"}
+            "tests/explore/races": "races"}
 # A tenth of the analyzer's usual depth takes a quarter of the time. The quick lint sets less.
 ANALYZER_NODES = os.environ.get("USHER_ANALYZER_NODES", "20000")
 ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_NODES}"]
