@@ -4,7 +4,6 @@
 #include <array>
 #include <caf/mailbox_element.hpp>
 #include <caf/send.hpp>
-#include <limits>
 #include <variant>
 
 #include "actors/market/core/codec.hpp"
@@ -140,7 +139,7 @@ void Mutant::on_ask(const caf::actor& receiver, Ask<A>& ask) {
     });
   }
   if (is(Mutation::ignore_if_version)) ask.options.if_version.reset();
-  if (is(Mutation::execute_late)) ask.options.deadline = std::numeric_limits<TimeMs>::max() / 2;
+  if (is(Mutation::execute_late)) ask.options.deadline += DurationMs{365} * 86'400'000;
 }
 
 template <class A>
