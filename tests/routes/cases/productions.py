@@ -2,8 +2,8 @@
 import datetime
 import functools
 
-from call import Call, includes
-from route_case import IS_LONG, TITLE, category, largest_show, seat_file
+from call import Call, includes, matches
+from route_case import IS_LONG, TITLE, category, eventually, largest_show, seat_file
 
 FORM = {name: value for name, value in largest_show().items() if not name.endswith("At")}
 SEATED = {"categories": [{"name": category(0), "price": 20}]}
@@ -85,6 +85,9 @@ def publish_production(shop):
 def stop_production(shop):
     made = production(shop)
     mover(shop, made, "publish")()
+    # A date that is stopped before it was published stays a draft.
+    read = shop.reader(f"/api/productions/{made}", shop.seller.session)
+    eventually("all dates on sale", lambda: matches(read(), all_dates(status="on_sale")))
     return write(shop, made, all_dates(status="stopped"), undo=mover(shop, made, "publish"))
 
 
