@@ -579,9 +579,9 @@ test('without payouts a reseller gets only the resale’s price, although its re
   await bought.refund({ amount: 1 });
   const restore = await shop.backUp();
   await buyer.ok('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
-  await expect.poll(bought.refunds).toHaveLength(2);
+  await expect.poll(bought.refunds).toEqual(['pending', 'pending']);
   await restore();
-  await expect.poll(async () => (await bought.sale()).refunds.length).toBeGreaterThan(1);
+  await expect.poll(bought.refunds).toEqual(['pending', 'pending']);
   await recover(shop);
   expect(await bought.sale()).toMatchObject({ owed: 16, refunds: [{ amount: 1 }, { amount: 15 }] });
   expect(await buyer.ok('GET', `/api/orders/${id}/payment`)).toMatchObject({ items: [{ status: 'valid' }] });
