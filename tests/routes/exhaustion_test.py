@@ -92,11 +92,8 @@ class Exhaustion(RouteCase):
         with ThreadPoolExecutor(8) as pool:
             orders = list(pool.map(lambda _: self.buy(buyer, ticketId=self.offer(seller)),
                                    range(count)))
-        parts, path = [], "/api/admin/ledger/entries"
-        while path:
-            answer = self.node.get(path, OPERATOR)
-            path = "Link" in answer.headers and answer.next_path
-            parts.append([entry["orderId"] for entry in answer.json])
+        parts = [[entry["orderId"] for entry in page]
+                 for page in self.pages("/api/admin/ledger/entries", OPERATOR)]
         self.assertEqual(len(parts), 2)
         self.assertCountEqual(sum(parts, []), orders)
         journal = self.program.run("ledger", "export", "--format", "hledger",

@@ -121,6 +121,13 @@ class RouteCase(ShopCase):
     def get(self, path, headers=None):
         return self.node.get(path, headers).json
 
+    def pages(self, path, headers):
+        """Yields the content of each page of a list."""
+        while path:
+            answer = self.node.get(path, headers)
+            yield answer.json
+            path = "Link" in answer.headers and answer.next_path
+
     def reader(self, path, headers=None):
         return lambda: self.get(path, headers)
 
@@ -200,10 +207,6 @@ class RouteCase(ShopCase):
 
     def audit_reader(self, target):
         def read():
-            rows, path = [], "/api/admin/audit?limit=200"
-            while path:
-                answer = self.node.get(path, OPERATOR)
-                rows += [row for row in answer.json if row["target"] == target]
-                path = "Link" in answer.headers and answer.next_path
-            return rows
+            pages = self.pages("/api/admin/audit?limit=200", OPERATOR)
+            return [row for page in pages for row in page if row["target"] == target]
         return read

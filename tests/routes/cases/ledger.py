@@ -84,12 +84,9 @@ def list_stranded_tickets(shop):
 
 
 def list_ledger_entries(shop):
-    def entries_from(path="/api/admin/ledger/entries"):
-        page = shop.node.get(path, OPERATOR)
-        return page.json + (entries_from(page.next_path) if "Link" in page.headers else [])
-
     order = shop.large_sale[2]
-    return Call(shop, OPERATOR, read=entries_from,
+    return Call(shop, OPERATOR,
+                read=lambda: sum(shop.pages("/api/admin/ledger/entries", OPERATOR), []),
                 wanted=includes({"orderId": order, "cause": "payment"}))
 
 
