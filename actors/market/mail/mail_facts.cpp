@@ -62,9 +62,12 @@ std::int64_t claimed_back(const Order::Payment& payment) {
 OrderNow order_now(const Order::State& order) {
   OrderNow now;
   now.is_called_off = order.is_called_off;
+  now.is_lost = order.is_lost.has_value();
   now.has_new_codes = order.guest && order.guest->link_at > order.ended_at;
-  if (const Order::Payment* payment = order.captured_payment()) {
-    now.is_returned_twice = claimed_back(*payment) > order.total().minor;
+  now.is_returned_twice = std::ranges::any_of(order.payments, [&](const Order::Payment& each) {
+    return claimed_back(each) > order.total().minor;
+  });
+  if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
       if (order.find_resale(item.ticket)) continue;
       ++now.places;

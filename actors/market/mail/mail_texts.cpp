@@ -119,6 +119,14 @@ class Letter {
         "those refunds.");
   }
 
+  [[nodiscard]] std::string lost_order_line() const {
+    if (!details_.order.is_lost) return {};
+    return line(
+        "The shop lost the order {text} through a technical fault, so that sale is undone whatever "
+        "the bank decides.",
+        request_.about);
+  }
+
   [[nodiscard]] std::string attachment() const {
     if (!details_.has_pdf) return {};
     return line("Show the code in the attached PDF at the door, and keep it private until then.");
@@ -204,7 +212,7 @@ class Letter {
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))
                           : line("Send the shop any evidence of the sale.")) +
-                double_return_line() + link(sales_page())};
+                lost_order_line() + double_return_line() + link(sales_page())};
   }
 
   [[nodiscard]] std::string offer_line() const {
@@ -397,7 +405,7 @@ MailText Letter::text() const {
       return {say("Payment charged back: {title}"),
               line("The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
                    "the sale, unless a resale of the ticket covers it.") +
-                  double_return_line() + link(sales_page())};
+                  lost_order_line() + double_return_line() + link(sales_page())};
     case MailKind::payment_returned:
       return {
           say("Payment returned: {title}"),

@@ -9,6 +9,9 @@
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/restore_wait.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
 #include "actors/market/sales/caf_orders.hpp"
@@ -45,6 +48,42 @@ Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount>
   };
 }
 
+// A reservation can outlast the reseller's claim to the ticket: without payouts, across an upgrade,
+// and in a restored shop, which learns of later refunds and resales only when it is reconciled.
+Task<std::monostate> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
+  if (!purchase.state->resale) co_return std::monostate{};
+  const KeptDeadline kept{deadline, market.now()};
+  const Invocation call{market, {}, deadline - market.now()};
+  const auto reconciled = co_await require_reconciled(call);
+  if (!reconciled) co_return reconciled;
+  const TicketId id = purchase.state->ticket.id;
+  const auto ticket =
+      co_await task_of(market.tickets, &TicketService::get, id, kept.seen_at(market.now()));
+  if (!ticket) co_return tl::unexpected{ticket.error()};
+  if (!ticket->state->resale) co_return std::monostate{};
+  const auto earlier =
+      co_await task_of(market.orders, &OrderService::get, ticket->state->resale->sale.order,
+                       kept.seen_at(market.now()));
+  if (!earlier) co_return tl::unexpected{earlier.error()};
+  if (restriction_of(*earlier->state, id) == Ticket::Restriction::refund)
+    co_return rejected_as(Rejection::ticket_withdrawn);
+  co_return std::monostate{};
+}
+
+Task<Order::StartPayment> if_offer_stands(Market& market, OrderId id, Order::StartPayment start,
+                                          TimeMs deadline) {
+  const KeptDeadline kept{deadline, market.now()};
+  const auto order = co_await task_of(market.orders, &OrderService::get, id, deadline);
+  if (!order) co_return tl::unexpected{order.error()};
+  const Order::State& state = *order->state;
+  if (!state.resale || state.find_payment(start.payment)) co_return start;
+  if (const auto decided = Order::decide(&state, start, market.now()); !decided)
+    co_return rejected_as(decided.error());
+  const auto checked = co_await require_standing_offer(market, *order, kept.seen_at(market.now()));
+  if (!checked) co_return tl::unexpected{checked.error()};
+  co_return start;
+}
+
 }  // namespace
 
 void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
@@ -65,8 +104,9 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
   if (uses_intent || pays_seller || mode != PaymentMode::sandbox || all_nodes_read_release_0_4())
     start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
   if (all_nodes_read_release_0_4()) start.books = Books{};
-  if (!pays_seller) return done(std::move(start));
-  add_payout_terms(order, std::move(start), deadline)(std::move(done));
+  if (pays_seller) return add_payout_terms(order, std::move(start), deadline)(std::move(done));
+  if (mode == PaymentMode::sandbox) return done(std::move(start));  // no money is at stake
+  if_offer_stands(market_, order, std::move(start), deadline)(std::move(done));
 }
 
 Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::StartPayment start,
@@ -90,9 +130,8 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   if (has_failed && !is_excused) co_return tl::unexpected{account.error()};
   if (!has_failed && (!account || !account->ready))
     co_return rejected_as(Rejection::seller_not_ready);
-  // A resale that was reserved before the upgrade had no transaction to keep it from a refund.
   const auto checked =
-      co_await require_not_being_refunded(market_, sale->order, kept.seen_at(market_.now()));
+      co_await require_standing_offer(market_, sale->order, kept.seen_at(market_.now()));
   if (!checked) co_return tl::unexpected{checked.error()};
 
   start.terms.fee =

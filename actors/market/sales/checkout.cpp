@@ -6,7 +6,6 @@
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/identity/identity_service.hpp"
-#include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
@@ -193,15 +192,6 @@ Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
   co_return placed;  // it was free, and is complete
 }
 
-// A restored shop may not know that the reseller has been refunded, or has sold the ticket already.
-Task<std::monostate> require_reconciled_for_resale(Invocation call, OrderId id, PaymentId payment) {
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  const Order::State& state = *order->state;
-  if (!state.resale || state.find_payment(payment)) co_return std::monostate{};
-  co_return co_await require_reconciled(call);
-}
-
 }  // namespace
 
 std::uint64_t OrderRequest::places() const {
@@ -271,11 +261,6 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
 
 Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt) {
   Market& market = call.market;
-  if (may_await_reconciliation(market)) {
-    const auto reconciled =
-        co_await require_reconciled_for_resale(call, attempt.order, attempt.payment);
-    if (!reconciled) co_return tl::unexpected{reconciled.error()};
-  }
   if (attempt.terms) {
     const Order::Command accept = Order::AcceptTerms{call.user(), *attempt.terms};
     auto accepted = co_await task_of(market.orders, &OrderService::ask, attempt.order, accept,

@@ -39,7 +39,7 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const UserId& payee, const Dispute& dispute) {
-  if (dispute.status == Dispute::Status::won || before.is_lost) return;
+  if (dispute.status == Dispute::Status::won || payee.text.empty()) return;
   const bool is_lost = dispute.status == Dispute::Status::lost;
   mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
             .to = payee,

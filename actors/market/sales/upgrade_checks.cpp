@@ -5,7 +5,6 @@
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/listings/ticket_service.hpp"
-#include "actors/market/sales/order_service.hpp"
 
 namespace usher {
 
@@ -26,24 +25,6 @@ Task<std::monostate> require_not_being_resold(Market& market, OrderId id, Seen<O
         (!ticket.resales.empty() && ticket.resales.back().from == id))
       co_return rejected_as(Rejection::resale_in_progress);
   }
-  co_return std::monostate{};
-}
-
-Task<std::monostate> require_not_being_refunded(Market& market, Seen<Order> purchase,
-                                                TimeMs deadline) {
-  const auto& resale = purchase.state->resale;
-  if (!resale || !resale->by_payout) co_return std::monostate{};
-  const KeptDeadline kept{deadline, market.now()};
-  const TicketId id = purchase.state->ticket.id;
-  const auto ticket = co_await task_of(market.tickets, &TicketService::get, id, deadline);
-  if (!ticket) co_return tl::unexpected{ticket.error()};
-  if (!ticket->state->resale) co_return std::monostate{};
-  const auto earlier =
-      co_await task_of(market.orders, &OrderService::get, ticket->state->resale->sale.order,
-                       kept.seen_at(market.now()));
-  if (!earlier) co_return tl::unexpected{earlier.error()};
-  if (restriction_of(*earlier->state, id) == Ticket::Restriction::refund)
-    co_return rejected_as(Rejection::ticket_withdrawn);
   co_return std::monostate{};
 }
 

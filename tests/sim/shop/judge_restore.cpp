@@ -114,6 +114,10 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
     if (!pays_reseller)
       shop.expect(count(MailKind::sale_lost, sale.payee, id.hex()) == losses, "mail",
                   "there is not one mail to the seller" + story);
+    if (const Dispute* dispute = latest_dispute(shop, sale);
+        dispute && dispute->status == Dispute::Status::lost)
+      shop.expect(count(MailKind::dispute_lost, sale.payee, id.hex()) > 0, "mail",
+                  "there is no mail about the chargeback" + story);
     const MailKind undoing = pays_reseller ? MailKind::resale_reverted : MailKind::resale_lost;
     if (sale.earlier)
       shop.expect(count(undoing, sale.reseller, sale.lines.front().ticket.hex()) > 0, "mail",

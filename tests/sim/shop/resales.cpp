@@ -107,7 +107,7 @@ Story resell(Shop& shop, Sale& any) {
   for (int attempts = 0; attempts < 2 && !resale->is_paid; ++attempts) co_await pay(shop, *resale);
   if (!resale->is_paid) co_await cancel(shop, *resale);
   shop.expect(!resale->is_paid || !seat.is_used, "resales", "a used ticket was resold" + story);
-  shop.expect(!resale->is_paid || !by_payout || !line.is_refunded, "resales",
+  shop.expect(!resale->is_paid || !line.is_refunded, "resales",
               "a ticket was both refunded and resold" + story);
   seat.is_reserved = false;
   shop.books.undo_unpaid_resales(seat);

@@ -160,6 +160,60 @@ test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until 
   expect((await pay()).status).toBe(201);
 });
 
+describe('without payouts, a restored offer sells no ticket that has left its reseller', () => {
+  async function offered() {
+    const shop = await openShop();
+    const bought = await Purchase.paid(shop);
+    const { seller, buyer, ticketId } = bought;
+    const offer = (price: number) => buyer.ok('POST', `/api/tickets/${ticketId}/resale`, { price });
+    await offer(4);
+    const terms = { seller, ticketId };
+    const endings = {
+      'a refund': () => bought.refund({ relist: true }),
+      'a dearer resale': () => offer(18).then(() => Purchase.paid(shop, terms)),
+    };
+    const end = async (by: keyof typeof endings) => {
+      await endings[by]();
+      await expect.poll(bought.refunds).toEqual(['succeeded']);
+    };
+    const expectUnpayable = async (cheap: Purchase) => {
+      expect((await cheap.pay()).code).toBe('ticket_withdrawn');
+      await cheap.cancel();
+      await expect.poll(() => [bought.kept(), cheap.kept()], { timeout: 30_000 }).toEqual([0, 0]);
+      await expect.poll(bought.isForSale).toBe(true);
+      expect((await Purchase.paid(shop, terms)).kept()).toBe(2000);
+      await expectBooksAgree(shop);
+    };
+    return { shop, terms, end, expectUnpayable };
+  }
+
+  test.each(['a refund', 'a dearer resale'] as const)('by %s, to a buyer who reserves it during the wait', async (by) => {
+    const { shop, terms, end, expectUnpayable } = await offered();
+    const restore = await shop.backUp();
+    await end(by);
+    await restore();
+    const cheap = await Purchase.ordered(shop, terms);
+    await recover(shop);
+    await expectUnpayable(cheap);
+  });
+
+  test('to a buyer whose failed payment is still under way in the backup', async () => {
+    const { shop, terms, end, expectUnpayable } = await offered();
+    const cheap = await Purchase.challenged(shop, terms);
+    const restore = await shop.backUp();
+    const hasFailed = () => expect.poll(() => cheap.sync().then(cheap.status)).toBe('created');
+    cheap.answer(false);
+    await hasFailed();
+    await cheap.cancel();
+    await expect.poll(cheap.isForSale).toBe(true);
+    await end('a dearer resale');
+    await restore();
+    await recover(shop);
+    await hasFailed();
+    await expectUnpayable(cheap);
+  });
+});
+
 test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
   const shop = await openShop({ settings: { 'payments.reconcile_every': '1s' } });
   const { seller, buyer } = await Purchase.paid(shop);
@@ -248,6 +302,23 @@ test('the refund of a lost payment is owed and tried again like any other, and w
   ledger.closeDispute(dispute, 'won');
   await expect.poll(disputed.kept).toBe(0);
   await expectBooksAgree(shop);
+});
+
+test.each(['account', 'order'])('a seller hears of a lost order’s dispute, from a backup of before the %s', async (moment) => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const early = moment === 'account' ? await shop.backUp() : undefined;
+  const seller = await shop.person();
+  const address = await addressOf({ caller: seller });
+  const restore = early ?? (await shop.backUp());
+  const lost = await Purchase.paid(shop, { seller });
+  await restore();
+  const dispute = ledger.openDispute(lost.intent);
+  await recover(shop);
+  expect((await inbox.take(address, /^Payment disputed/)).text).toContain(`lost the order ${lost.id}`);
+  ledger.closeDispute(dispute, 'lost');
+  expect((await inbox.take(address, /^Payment charged back/)).text).toContain(`lost the order ${lost.id}`);
 });
 
 test('a seller’s debt for a lost payment that was charged back is recorded again', async () => {
