@@ -464,6 +464,11 @@ TEST_CASE(
   CHECK(complaint("\xff\xfe[").find("UTF-16") != std::string::npos);
 }
 
+TEST_CASE("a quoted letter that is not ASCII, right after a number, is a syntax error") {
+  for (const std::string value : {"1\"\u00e9\"", "-'\u00e4'", "2027-01-01 1\"\u3001\""})
+    CHECK(complaint("[log]\nlevel = " + value).starts_with("usher.toml:2: "));
+}
+
 TEST_CASE("a file of a megabyte that goes as deep as it can is an error, not a crash") {
   const std::size_t size = 1 << 20;
   std::string dotted, arrays, tables, dotted_table = "[a";
