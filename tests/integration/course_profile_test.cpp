@@ -18,7 +18,8 @@ void check_plain(const Answer& answer, int status, const Errors& errors) {
   CHECK(answer.status == status);
   CHECK(answer.errors() == errors);
   CHECK(answer.text.find("\"code\"") == std::string::npos);
-  for (const auto& error : answer.json().at("errors"))
+  const auto body = answer.json();
+  for (const auto& error : body.at("errors"))
     for (const auto& [name, value] : error.items()) CHECK((name == "message" || name == "field"));
 }
 

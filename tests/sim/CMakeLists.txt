@@ -27,8 +27,8 @@ target_link_libraries(usher-sim PRIVATE usher_simulation dep_cli)
 
 # Simulations go by no real clock. So one at a time runs from the start, on what the others leave idle.
 function(in_the_background name)
-  add_test(NAME ${name} COMMAND nice -n 19 $<TARGET_FILE:${name}_tests>)
-  set_tests_properties(${name} PROPERTIES TIMEOUT 1800 COST 1000 RESOURCE_LOCK background)
+  usher_add_test(${name} nice TIMEOUT 1800 COST 1000 ARGS -n 19 $<TARGET_FILE:${name}_tests>)
+  set_tests_properties(${name} PROPERTIES RESOURCE_LOCK background)
 endfunction()
 
 add_executable(sim_tests sim_test.cpp $<TARGET_OBJECTS:usher_test_main>)
