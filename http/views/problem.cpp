@@ -203,7 +203,8 @@ Response problem(const Refusal& refusal) {
   const bool is_of_allocator =
       *rejection == Rejection::ticket_reserved ||
       (*rejection >= Rejection::invalid_order && *rejection <= Rejection::buyer_limit);
-  const bool is_of_use_case = *rejection >= Rejection::waiting_room;
+  const bool is_of_use_case =
+      *rejection >= Rejection::waiting_room || *rejection == Rejection::ticket_withdrawn;
   if ((is_of_allocator || is_of_use_case) && !refusal.detail.empty())
     answer.message = refusal.detail;
   if (*rejection == Rejection::payment_declined) {

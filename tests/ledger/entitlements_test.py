@@ -253,6 +253,15 @@ class WithoutPayouts(LedgerShop):
         self.resell(first, self.ann, self.ben, 70)
         self.assert_results(0, -70, 70, 0)
 
+    def test_a_reserved_resale_comes_before_a_refund(self):
+        [first] = self.book(self.ann)
+        self.ann.resell(first, 60)
+        order = self.ben.reserve(first["id"])
+        self.assertEqual(self.seller.tries("POST", f"orders/{first['orderId']}/refunds"),
+                         "409 resale_in_progress")
+        self.pay(self.ben, order)
+        self.assert_results(-40, -60, 100, 0)
+
     def test_a_refunded_resale_returns_the_ticket_to_the_seller(self):
         [first] = self.book(self.ann)
         self.seller.refund(self.resell(first, self.ann, self.ben, 60))

@@ -119,14 +119,6 @@ class Letter {
         "those refunds.");
   }
 
-  [[nodiscard]] std::string lost_order_line() const {
-    if (!details_.order.is_lost) return {};
-    return line(
-        "The shop lost the order {text} through a technical fault, so that sale is undone whatever "
-        "the bank decides.",
-        request_.about);
-  }
-
   [[nodiscard]] std::string attachment() const {
     if (!details_.has_pdf) return {};
     return line("Show the code in the attached PDF at the door, and keep it private until then.");
@@ -204,6 +196,13 @@ class Letter {
   }
 
   [[nodiscard]] MailText dispute() const {
+    if (details_.order.is_lost)
+      return {
+          say("Payment disputed: {title}"),
+          line("A buyer has asked their bank to take back {amount} for \"{name}\".\nThe shop lost "
+               "the order {text} through a technical fault, so that sale is undone already.",
+               request_.about) +
+              double_return_line() + link(sales_page())};
     const auto& deadline = request_.answer_by;
     return {say("Payment disputed: {title}"),
             say("A buyer has asked their bank to take back {amount} for \"{name}\".\nWhat the bank "
@@ -212,7 +211,21 @@ class Letter {
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))
                           : line("Send the shop any evidence of the sale.")) +
-                lost_order_line() + double_return_line() + link(sales_page())};
+                double_return_line() + link(sales_page())};
+  }
+
+  [[nodiscard]] MailText chargeback() const {
+    const std::string text =
+        details_.order.is_lost
+            ? line(
+                  "The buyer's bank has taken back {amount} for \"{name}\".\nThe shop lost the "
+                  "order {text} through a technical fault, so that sale is undone already. This "
+                  "amount counts towards what its buyer gets back.",
+                  request_.about)
+            : line(
+                  "The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
+                  "the sale, unless a resale of the ticket covers it.");
+    return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
   [[nodiscard]] std::string offer_line() const {
@@ -402,10 +415,7 @@ MailText Letter::text() const {
     case MailKind::dispute_opened:
       return dispute();
     case MailKind::dispute_lost:
-      return {say("Payment charged back: {title}"),
-              line("The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
-                   "the sale, unless a resale of the ticket covers it.") +
-                  lost_order_line() + double_return_line() + link(sales_page())};
+      return chargeback();
     case MailKind::payment_returned:
       return {
           say("Payment returned: {title}"),

@@ -48,13 +48,17 @@ Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount>
   };
 }
 
-// A reservation can outlast the reseller's claim to the ticket: without payouts, across an upgrade,
-// and in a restored shop, which learns of later refunds and resales only when it is reconciled.
+// A reservation keeps the shop's own refunds away, but not a dispute, a refund at the gateway, or
+// what a restored shop learns when it is reconciled.
 Task<std::monostate> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
   if (!purchase.state->resale) co_return std::monostate{};
   const KeptDeadline kept{deadline, market.now()};
   const Invocation call{market, {}, deadline - market.now()};
   const auto reconciled = co_await require_reconciled(call);
+  if (!reconciled && is(reconciled.error(), Rejection::awaits_reconciliation))
+    co_return rejected_as(
+        Rejection::awaits_reconciliation,
+        "Resales are paused after a technical fault. Nothing was charged. Please try again later");
   if (!reconciled) co_return reconciled;
   const TicketId id = purchase.state->ticket.id;
   const auto ticket =
@@ -65,8 +69,10 @@ Task<std::monostate> require_standing_offer(Market& market, Seen<Order> purchase
       co_await task_of(market.orders, &OrderService::get, ticket->state->resale->sale.order,
                        kept.seen_at(market.now()));
   if (!earlier) co_return tl::unexpected{earlier.error()};
-  if (restriction_of(*earlier->state, id) == Ticket::Restriction::refund)
-    co_return rejected_as(Rejection::ticket_withdrawn);
+  if (restriction_of(*earlier->state, id))
+    co_return rejected_as(
+        Rejection::ticket_withdrawn,
+        "This ticket can no longer be resold. Nothing was charged. Please cancel the order");
   co_return std::monostate{};
 }
 

@@ -104,8 +104,11 @@ Story resell(Shop& shop, Sale& any) {
   const std::string& story = shop.notes[sale.first().id];
   shop.expect(!is_disputed, "resales", "a ticket was reserved during a dispute" + story);
   if (!is_raced) co_await interlude(shop, sale, seat);
+  const bool is_disputed_since = shop.books.returned(sale).open > 0;
   for (int attempts = 0; attempts < 2 && !resale->is_paid; ++attempts) co_await pay(shop, *resale);
   if (!resale->is_paid) co_await cancel(shop, *resale);
+  shop.expect(!resale->is_paid || !is_disputed_since, "resales",
+              "a resale was paid during a dispute" + story);
   shop.expect(!resale->is_paid || !seat.is_used, "resales", "a used ticket was resold" + story);
   shop.expect(!resale->is_paid || !line.is_refunded, "resales",
               "a ticket was both refunded and resold" + story);

@@ -160,7 +160,7 @@ test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until 
   expect((await pay()).status).toBe(201);
 });
 
-describe('without payouts, a restored offer sells no ticket that has left its reseller', () => {
+describe('without payouts, a restored offer is not sold', () => {
   async function offered() {
     const shop = await openShop();
     const bought = await Purchase.paid(shop);
@@ -177,17 +177,17 @@ describe('without payouts, a restored offer sells no ticket that has left its re
       await expect.poll(bought.refunds).toEqual(['succeeded']);
     };
     const expectUnpayable = async (cheap: Purchase) => {
-      expect((await cheap.pay()).code).toBe('ticket_withdrawn');
+      expect((await cheap.pay()).body).toMatchObject({ errors: [{ code: 'ticket_withdrawn', message: expect.stringContaining('Nothing was charged') as string }] });
       await cheap.cancel();
       await expect.poll(() => [bought.kept(), cheap.kept()], { timeout: 30_000 }).toEqual([0, 0]);
       await expect.poll(bought.isForSale).toBe(true);
       expect((await Purchase.paid(shop, terms)).kept()).toBe(2000);
       await expectBooksAgree(shop);
     };
-    return { shop, terms, end, expectUnpayable };
+    return { shop, bought, terms, end, expectUnpayable };
   }
 
-  test.each(['a refund', 'a dearer resale'] as const)('by %s, to a buyer who reserves it during the wait', async (by) => {
+  test.each(['a refund', 'a dearer resale'] as const)('after %s, to a buyer who reserves it during the wait', async (by) => {
     const { shop, terms, end, expectUnpayable } = await offered();
     const restore = await shop.backUp();
     await end(by);
@@ -195,6 +195,19 @@ describe('without payouts, a restored offer sells no ticket that has left its re
     const cheap = await Purchase.ordered(shop, terms);
     await recover(shop);
     await expectUnpayable(cheap);
+  });
+
+  test('until a later dispute is won', async () => {
+    const { shop, bought, terms } = await offered();
+    const restore = await shop.backUp();
+    const dispute = shop.stripe.ledger.openDispute(bought.intent);
+    await restore();
+    const cheap = await Purchase.ordered(shop, terms);
+    expect(JSON.stringify((await cheap.pay()).body)).toContain('Resales are paused');
+    await recover(shop);
+    expect((await cheap.pay()).code).toBe('ticket_withdrawn');
+    shop.stripe.ledger.closeDispute(dispute, 'won');
+    await expect.poll(cheap.pay).toMatchObject({ status: 201 });
   });
 
   test('to a buyer whose failed payment is still under way in the backup', async () => {

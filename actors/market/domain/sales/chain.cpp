@@ -57,8 +57,7 @@ std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::Stat
   const bool is_taken = restriction_of(after, ticket_id) == Ticket::Restriction::refund &&
                         restriction_of(before, ticket_id) != Ticket::Restriction::refund;
   if (!is_taken || !ticket.sale() || ticket.sale()->order != id) return std::nullopt;
-  if (ticket.is_being_resold() && (by_holder || ticket.resale->by_payout))
-    return Rejection::resale_in_progress;
+  if (ticket.is_being_resold()) return Rejection::resale_in_progress;
   if (by_holder && ticket.admission) return Rejection::ticket_used;
   return std::nullopt;
 }
