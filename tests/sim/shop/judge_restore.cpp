@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
