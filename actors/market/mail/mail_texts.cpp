@@ -422,7 +422,8 @@ MailText Letter::text() const {
           line("The shop had a technical fault and lost your order for \"{name}\". Its tickets are "
                "not valid, also if you have passed them on.\n{amount} will be refunded to the card "
                "that you paid with. With any earlier refunds, that is all that you paid. If you "
-               "have disputed the payment, your bank decides first.\nThis is on sale now:") +
+               "have disputed the payment, your bank decides first. If it returns only a part, "
+               "contact the shop for the rest.\nThis is on sale now:") +
               url("/")};
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),

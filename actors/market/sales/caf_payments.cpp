@@ -70,9 +70,8 @@ Task<std::monostate> require_standing_offer(Market& market, Seen<Order> purchase
                        kept.seen_at(market.now()));
   if (!earlier) co_return tl::unexpected{earlier.error()};
   if (restriction_of(*earlier->state, id))
-    co_return rejected_as(
-        Rejection::ticket_withdrawn,
-        "This ticket can no longer be resold. Nothing was charged. Please cancel the order");
+    co_return rejected_as(Rejection::ticket_withdrawn,
+                          "This ticket cannot be resold at present. Nothing was charged");
   co_return std::monostate{};
 }
 
