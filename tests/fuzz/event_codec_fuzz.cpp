@@ -4,6 +4,7 @@
 // bytes each), then the payload. It is also tried as a state and as a name.
 #include <cstdint>
 #include <cstdlib>
+#include <variant>
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/account.hpp"
@@ -41,6 +42,12 @@ bool check_event(std::uint16_t type, std::uint16_t schema, std::string_view payl
   const auto event = decode_event<A>(type, schema, payload);
   if (!event) return false;
   const NewRecord again = encode(*event);
+  // An erased record has no payload, whatever its schema was, and reads as an empty event.
+  if ((schema & erasable_flag) != 0 && payload.empty()) {
+    demand(again.type == type && (again.schema & erasable_flag) != 0);
+    demand(std::visit([]<class Event>(const Event& each) { return each == Event{}; }, *event));
+    return true;
+  }
   // An old schema is lifted; what is written is the newest one.
   demand(again.type == type && again.schema >= schema);
   if (again.schema == schema) demand(again.payload == payload);
