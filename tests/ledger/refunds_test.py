@@ -188,10 +188,10 @@ class WithoutPayouts(Refunding):
     sends_mail = True
 
     def test_the_seller_is_told_of_disputes(self):
-        self.buy_listing(self.ann, card="createDispute")
-        self.book(self.ann, card="lostDispute")
-        for subject in ("Payment disputed", "Payment charged back"):
-            self.only_mail(self.seller, subject)
+        disputed = self.buy_listing(self.ann, card="createDispute")
+        [lost] = self.book(self.ann, card="lostDispute")
+        for subject, ticket in (("Payment disputed", disputed), ("Payment charged back", lost)):
+            self.assertIn(ticket["orderId"], self.only_mail(self.seller, subject).text)
 
 
 class Races(Refunding):

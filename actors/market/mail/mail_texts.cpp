@@ -195,6 +195,10 @@ class Letter {
     return {say("You received a ticket: {title}"), body + wallet_link()};
   }
 
+  [[nodiscard]] std::string order_line() const {
+    return line("The order is {text}.", request_.about);
+  }
+
   [[nodiscard]] MailText dispute() const {
     if (details_.order.is_lost)
       return {
@@ -211,7 +215,7 @@ class Letter {
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))
                           : line("Send the shop any evidence of the sale.")) +
-                double_return_line() + link(sales_page())};
+                order_line() + double_return_line() + link(sales_page())};
   }
 
   [[nodiscard]] MailText chargeback() const {
@@ -224,7 +228,8 @@ class Letter {
                   request_.about)
             : line(
                   "The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
-                  "the sale, unless a resale of the ticket covers it.");
+                  "the sale, unless a resale of the ticket covers it.") +
+                  order_line();
     return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
