@@ -46,11 +46,11 @@ bool check_event(std::uint16_t type, std::uint16_t schema, std::string_view payl
   if ((schema & erasable_flag) != 0 && payload.empty()) {
     demand(again.type == type && (again.schema & erasable_flag) != 0);
     demand(std::visit([]<class Event>(const Event& each) { return each == Event{}; }, *event));
-    return true;
+  } else {
+    // An old schema is lifted; what is written is the newest one.
+    demand(again.type == type && again.schema >= schema);
+    if (again.schema == schema) demand(again.payload == payload);
   }
-  // An old schema is lifted; what is written is the newest one.
-  demand(again.type == type && again.schema >= schema);
-  if (again.schema == schema) demand(again.payload == payload);
   const auto same = decode_event<A>(again.type, again.schema, again.payload);
   demand(same && *same == *event);
   return true;
