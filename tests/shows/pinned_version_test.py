@@ -46,7 +46,22 @@ class PinnedVersion(SharedShop):
         self.assertEqual(self.mails(self.person(name="unknown"), ""), [])
         self.assertEqual(self.operator.does("GET", "admin/mail/failed"), [])
 
+    def refunds_wait_for_resales(self):
+        offered, reserved = self.ann.book(self.seller.publish(), 2)
+        for ticket in (offered, reserved):
+            self.ann.resell(ticket)
+        order = self.ben.reserve(reserved["id"])
+        refunds = f"orders/{offered['orderId']}/refunds"
+        self.assertEqual(self.seller.tries("POST", refunds), "409 resale_in_progress")
+        self.assertEqual(self.ben.does("GET", f"tickets/{offered['id']}")["status"], "on_resale")
+        self.seller.refund(offered)
+        self.assertEqual(self.ann.refunded(offered), 20)
+        self.ben.does("DELETE", f"orders/{order['id']}")
+        eventually("the other refund", lambda: self.seller.tries("POST", refunds) == "201")
+        self.assertEqual(self.ann.refunded(offered), 40)
+
     def test_new_requests_are_refused_until_the_version_has_risen(self):
+        self.refunds_wait_for_resales()
         self.released_requests_work()
 
         show, free, fraud = (self.seller.publish(price=price) for price in (20, 0, 20))

@@ -6,12 +6,9 @@
 
 namespace usher {
 
-bool may_await_reconciliation(const Market& market) {
-  return market.ledger.gateway().mode() != PaymentMode::sandbox && all_nodes_read_release_0_4();
-}
-
 Task<std::monostate> require_reconciled(Invocation call) {
-  if (!may_await_reconciliation(call.market)) co_return std::monostate{};
+  if (call.market.ledger.gateway().mode() == PaymentMode::sandbox || !all_nodes_read_release_0_4())
+    co_return std::monostate{};
   const auto treasury =
       co_await task_of(call.market.ledger, &LedgerService::treasury, call.deadline());
   if (!treasury) co_return tl::unexpected{treasury.error()};

@@ -8,9 +8,8 @@
 
 namespace usher {
 
-// False with the sandbox gateway, and in a cluster that has no ledger yet.
-[[nodiscard]] bool may_await_reconciliation(const Market& market);
 // Rejected as awaits_reconciliation from a restore until a reconciliation has caught up.
+// A shop with the sandbox gateway never waits, and nor does a cluster that has no ledger yet.
 Task<std::monostate> require_reconciled(Invocation call);
 
 }  // namespace usher

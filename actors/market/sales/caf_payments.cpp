@@ -187,13 +187,14 @@ Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest reque
   if (sale->order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
   if (sale->order.state->counter()) command.member = request.member;
 
-  const TimeMs next = kept.seen_at(market_.now());
-  if (!all_nodes_read_release_0_4() && options_.payouts) {
-    const auto checked =
-        co_await require_not_being_resold(market_, order, sale->order, request.tickets, next);
-    if (!checked) co_return tl::unexpected{checked.error()};
+  const bool is_cleared = all_nodes_read_release_0_4();
+  if (!is_cleared) {
+    const auto ended = co_await end_resale_offers(market_, order, sale->order, command,
+                                                  kept.seen_at(market_.now()));
+    if (!ended) co_return tl::unexpected{ended.error()};
   }
-  auto recording = all_nodes_read_release_0_4()
+  const TimeMs next = kept.seen_at(market_.now());
+  auto recording = is_cleared
                        ? clear_order(market_, sale->order.state->clearer(), order, next, command)
                        : task_of(orders_, &CafOrders::ask, order, Order::Command{command},
                                  AskOptions{next, std::nullopt});

@@ -1,29 +1,45 @@
 #include "actors/market/sales/upgrade_checks.hpp"
 
-#include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "actors/market/core/kept_deadline.hpp"
-#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 
 namespace usher {
 
-Task<std::monostate> require_not_being_resold(Market& market, OrderId id, Seen<Order> order,
-                                              std::vector<TicketId> named, TimeMs deadline) {
+Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> order,
+                                       Order::RequestRefund refund, TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
-  const auto items = order.state->items();
+  const Order::State& before = *order.state;
+  const auto decided = Order::decide(&before, refund, market.now());
+  if (!decided) co_return rejected_as(decided.error());
+  Order::State after = before;
+  for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
+
+  // All tickets are read first, so that a reserved one does not cost the others their offers.
+  std::vector<std::pair<TicketId, Seen<Ticket>>> offered;
+  const auto items = before.items();
   for (const LineItem& item : items) {
-    if ((!named.empty() && std::count(named.begin(), named.end(), item.ticket) == 0) ||
-        order.state->find_resale(item.ticket) ||
-        restriction_of(*order.state, item.ticket) == Ticket::Restriction::refund)
-      continue;
+    if (!is_taken_back(before, after, item.ticket)) continue;
     const auto seen = co_await task_of(market.tickets, &TicketService::get, item.ticket,
                                        kept.seen_at(market.now()));
     if (!seen) co_return tl::unexpected{seen.error()};
     const Ticket::State& ticket = *seen->state;
-    if ((ticket.is_being_resold() && ticket.resale->sale.order == id) ||
-        (!ticket.resales.empty() && ticket.resales.back().from == id))
+    const bool is_offered = ticket.resale && ticket.resale->sale.order == id;
+    const bool is_resold = !ticket.resales.empty() && ticket.resales.back().from == id;
+    if (is_resold || (is_offered && ticket.is_being_resold()))
       co_return rejected_as(Rejection::resale_in_progress);
+    if (is_offered) offered.emplace_back(item.ticket, *seen);
+  }
+  for (const auto& [ticket, seen] : offered) {
+    const Ticket::Command end = Ticket::EndResale{seen.state->resale->sale.holder.value()};
+    const AskOptions options{kept.seen_at(market.now()), seen.version};
+    const auto ended = co_await task_of(market.tickets, &TicketService::ask, ticket, end, options);
+    if (ended) continue;
+    if (std::holds_alternative<Failure>(ended.error().why)) co_return tl::unexpected{ended.error()};
+    co_return rejected_as(Rejection::resale_in_progress);  // the offer has changed since the read
   }
   co_return std::monostate{};
 }

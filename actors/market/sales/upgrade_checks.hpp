@@ -1,5 +1,6 @@
-// With payouts, a refund and a resale of one ticket would both pay its holder. From cluster version
-// 13 one transaction decides between them. Until then, a refund checks that no resale has begun.
+// A ticket must not be both refunded and resold. From cluster version 13, one transaction decides
+// between the two. Until then, a refund first ends the offer, which the ticket refuses while a
+// buyer has reserved it. Nodes of release 0.3.0 understand that too.
 #pragma once
 
 #include "actors/market/core/task.hpp"
@@ -7,7 +8,8 @@
 
 namespace usher {
 
-Task<std::monostate> require_not_being_resold(Market& market, OrderId id, Seen<Order> order,
-                                              std::vector<TicketId> named, TimeMs deadline);
+// For the tickets that `refund` would take back. Rejections: as the refund, and resale_in_progress.
+Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> order,
+                                       Order::RequestRefund refund, TimeMs deadline);
 
 }  // namespace usher

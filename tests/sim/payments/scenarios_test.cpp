@@ -8,11 +8,13 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
+#include "tests/support/before_upgrade.hpp"
 
 namespace scenarios_test {
 
 using namespace usher;
 using namespace usher::sim;
+using testing::BeforeUpgrade;
 using Call = Order::GatewayCall;
 using Why = decltype(Refusal::why);
 
@@ -162,7 +164,7 @@ TEST_CASE("a node that leads no shard can tell that the shop was not restored") 
   shop.open();
   const NodeNumber leader = shop.members[0]->node->runtime().leaders[0];
   const Invocation call{shop.members[leader % 3]->node->market(), {}, 3'000};
-  REQUIRE(may_await_reconciliation(call.market));
+  REQUIRE(shop.gateway.mode() != PaymentMode::sandbox);
   CHECK(shop.await<std::monostate>([&](auto done) { require_reconciled(call)(done); }));
 }
 
@@ -187,34 +189,102 @@ TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both
   CHECK(verify() == "");
 }
 
-TEST_CASE_FIXTURE(Shop, "with payouts, a refund and a resale of one ticket exclude each other") {
-  options.payouts = true;
-  open();
-  onboard_seller();
-  REQUIRE(await<PayoutAccount>([&](auto done) {
-    payments().record_payout_account(the_buyer, "acct_2", true, deadline(), done);
-  }));
-  REQUIRE(pay("pm_visa"));
-  const OrderId first = at.order;
-  const Ticket::OfferResale offer{{the_buyer, first}, price, /*by_payout=*/true};
-  REQUIRE(await<Seen<Ticket>>([&](auto done) {
-    market().tickets.ask(listed, offer, {deadline(), {}}, done);
-  }));
-  SUBCASE("the resale is reserved first") {
-    place_order(listed);
-    at.order = first;
-    const auto refunded = refund(the_seller);
-    REQUIRE_FALSE(refunded);
-    CHECK((refunded.error().why == Why{Rejection::resale_in_progress}));
+// Its buyer has paid for a ticket and offers it for resale.
+struct ResaleShop : Shop {
+  explicit ResaleShop(bool has_payouts) {
+    options.payouts = has_payouts;
+    open();
+    if (has_payouts) {
+      onboard_seller();
+      REQUIRE(await<PayoutAccount>([&](auto done) {
+        payments().record_payout_account(the_buyer, "acct_2", true, deadline(), done);
+      }));
+    }
+    REQUIRE(pay("pm_visa"));
+    REQUIRE(offer());
   }
-  SUBCASE("the refund is requested first") {
-    gateway.intercept = [](const Call&, const auto&) -> GatewayReply { return Unknown{"500"}; };
-    REQUIRE(refund(the_seller));
-    const auto reserved = await<Reservation>([&](auto done) {
-      reserve_ticket(market(), listed, the_buyer, hold_ms, {{}, deadline()}, done);
+  Answered<Seen<Ticket>> offer() {
+    const Ticket::OfferResale command{{the_buyer, at.order}, price, options.payouts};
+    return await<Seen<Ticket>>([&](auto done) {
+      market().tickets.ask(listed, command, {deadline(), {}}, done);
     });
-    REQUIRE_FALSE(reserved);
-    CHECK((reserved.error().why == Why{Rejection::ticket_withdrawn}));
+  }
+  Answered<Reservation> reserve() {
+    return await<Reservation>([&](auto done) {
+      reserve_ticket(market(), listed, the_buyer, hour_ms, {{}, deadline()}, done);
+    });
+  }
+  void stall_refunds() {
+    gateway.intercept = [](const Call& call, const auto& execute) -> GatewayReply {
+      if (call.endpoint == GatewayEndpoint::create_refund) return Unknown{"500"};
+      return execute(call);
+    };
+  }
+};
+
+// With and without payouts, before and after the last node is upgraded from release 0.3.0.
+void in_every_resale_shop(const std::function<void(ResaleShop&)>& story) {
+  for (const bool is_upgraded : {false, true})
+    for (const bool has_payouts : {false, true}) {
+      CAPTURE(is_upgraded);
+      CAPTURE(has_payouts);
+      std::optional<BeforeUpgrade> older;
+      if (!is_upgraded) older.emplace();
+      ResaleShop shop{has_payouts};
+      story(shop);
+      CHECK(all_nodes_read_release_0_4() == is_upgraded);
+    }
+}
+
+TEST_CASE("a ticket cannot be refunded while its resale is reserved") {
+  in_every_resale_shop([](ResaleShop& shop) {
+    REQUIRE(shop.reserve());
+    CHECK(fails_with(shop.refund(the_seller), Rejection::resale_in_progress));
+  });
+}
+
+TEST_CASE("a resale cannot be reserved while its ticket is being refunded") {
+  in_every_resale_shop([](ResaleShop& shop) {
+    shop.stall_refunds();
+    REQUIRE(shop.refund(the_seller).value().state->returns.empty());
+    const auto reserved = shop.reserve();
+    // During an upgrade the offer has ended, so the ticket counts as sold.
+    const Rejection expected =
+        all_nodes_read_release_0_4() ? Rejection::ticket_withdrawn : Rejection::ticket_reserved;
+    CHECK((!reserved && is(reserved.error(), expected)));
+  });
+}
+
+TEST_CASE("of a refund and a resale that start together, exactly one goes ahead") {
+  in_every_resale_shop([](ResaleShop& shop) {
+    shop.stall_refunds();
+    const RefundRequest request{shop.new_refund_id(), the_seller, {}};
+    shop.payments().refund(shop.at.order, request, shop.deadline(), [](const auto&) {});
+    const bool is_reserved = shop.reserve().has_value();
+    shop.pass(1'000);
+    CHECK(is_reserved == shop.order().captured_payment()->refunds.empty());
+  });
+}
+
+TEST_CASE("a refund that the order refuses leaves the resale on offer") {
+  in_every_resale_shop([](ResaleShop& shop) {
+    const RefundRequest request{shop.new_refund_id(), the_seller, {shop.listed, TicketId{}}};
+    const auto refunded = shop.await<Seen<Order>>(
+        [&](auto done) { shop.payments().refund(shop.at.order, request, shop.deadline(), done); });
+    CHECK(fails_with(refunded, Rejection::ticket_not_in_order));
+    CHECK(shop.reserve());
+  });
+}
+
+TEST_CASE("during an upgrade, a resale that is offered after its refund began cannot be paid") {
+  const BeforeUpgrade older;
+  for (const bool has_payouts : {false, true}) {
+    ResaleShop shop{has_payouts};
+    shop.stall_refunds();
+    REQUIRE(shop.refund(the_seller));
+    REQUIRE(shop.offer());
+    shop.place_order(shop.listed);
+    CHECK(fails_with(shop.pay("pm_visa"), Rejection::ticket_withdrawn));
   }
 }
 
@@ -258,10 +328,8 @@ TEST_CASE_FIXTURE(Shop, "a charge that is completed days after its 500 is refund
 }
 
 TEST_CASE_FIXTURE(Shop, "while older nodes remain, only what they can read is written") {
-  struct OlderCluster {
-    std::uint16_t before = cluster_version.exchange(11);
-    ~OlderCluster() { cluster_version = before; }
-  } const older;
+  const BeforeUpgrade older;
+  cluster_version = 11;
   gateway.on_charge = Order::Captured{"ch_1"};
   open();
   CHECK(fails_with(pay("pm_visa"), Failure::unavailable));

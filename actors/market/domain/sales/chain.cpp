@@ -46,6 +46,11 @@ Money cover_between(const TicketId& ticket, const Order::State& earlier,
   return std::min(shortfall_of_line(earlier, ticket), proceeds_of(later));
 }
 
+bool is_taken_back(const Order::State& before, const Order::State& after, const TicketId& ticket) {
+  return restriction_of(after, ticket) == Ticket::Restriction::refund &&
+         restriction_of(before, ticket) != Ticket::Restriction::refund;
+}
+
 std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::State& before,
                                             const Order::State& after, const TicketId& ticket_id,
                                             const Ticket::State& ticket, bool by_holder) {
@@ -54,9 +59,8 @@ std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::Stat
   if (costs_reseller && ticket.admission && ticket.sale() && ticket.sale()->order == id &&
       is_being_repaid(after, ticket_id) && !is_being_repaid(before, ticket_id))
     return Rejection::resale_used;
-  const bool is_taken = restriction_of(after, ticket_id) == Ticket::Restriction::refund &&
-                        restriction_of(before, ticket_id) != Ticket::Restriction::refund;
-  if (!is_taken || !ticket.sale() || ticket.sale()->order != id) return std::nullopt;
+  if (!is_taken_back(before, after, ticket_id) || !ticket.sale() || ticket.sale()->order != id)
+    return std::nullopt;
   if (ticket.is_being_resold()) return Rejection::resale_in_progress;
   if (by_holder && ticket.admission) return Rejection::ticket_used;
   return std::nullopt;

@@ -17,6 +17,9 @@ namespace usher {
 [[nodiscard]] Money cover_between(const TicketId& ticket, const Order::State& earlier,
                                   const Order::State& later);
 
+// Whether this change of an order refunds or voids the ticket.
+[[nodiscard]] bool is_taken_back(const Order::State& before, const Order::State& after,
+                                 const TicketId& ticket);
 // A refund takes the order from `before` to `after`. It must not overtake a resale that would pay
 // the holder too. A holder cannot give back a ticket that was used, and a used ticket cannot go
 // back to the reseller whose proceeds would pay for the refund.
