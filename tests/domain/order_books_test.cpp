@@ -708,6 +708,19 @@ TEST_CASE("opening the books of an earlier release posts what has moved") {
   }
 }
 
+TEST_CASE("a ticket that an earlier release both refunded and resold needs a review") {
+  for (const bool by_payout : {false, true})
+    for (const std::uint64_t refunded : {0U, 1U}) {
+      Sale first{Payouts::of_earlier_release, {10'000, 10'000}};
+      const Sale second{Payouts::of_earlier_release, {6'000}};
+      first.run(first.request({seat(refunded)}));
+      first.refund_is(Refund::Status::succeeded);
+      const Ticket::Resold link{{}, OrderId::mint(1'000, 0, 9), {10'000}, {6'000}, by_payout, 1};
+      first.run(Order::NoteResale{seat(0), link.to, link.price, by_payout, link.at});
+      CHECK(is_broken_resale(seat(0), link, first.order, second.order) == (refunded == 0));
+    }
+}
+
 TEST_CASE("a payment that a restore lost completes its order, or else is refunded") {
   const Order::AdoptPayment lost{payment(7), {PaymentMode::live, true}, {}, "pi", "ch_7"};
   const auto adopted = [&lost](const Order::State& order) {

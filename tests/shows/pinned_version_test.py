@@ -60,9 +60,19 @@ class PinnedVersion(SharedShop):
         eventually("the other refund", lambda: self.seller.tries("POST", refunds) == "201")
         self.assertEqual(self.ann.refunded(offered), 40)
 
+    def disputed_ticket(self, card):
+        order = self.ann.reserve(self.seller.sell())["id"]
+        self.ann.does("POST", "payments", orderId=order, paymentMethod=f"pm_card_{card}")
+        self.assertTrue(self.seller.does("POST", f"orders/{order}/payment/sync")["disputes"])
+        return self.ann.does("GET", f"orders/{order}/tickets")[0]
+
     def test_new_requests_are_refused_until_the_version_has_risen(self):
         self.refunds_wait_for_resales()
         self.released_requests_work()
+        self.disputed_ticket("lostDispute")
+        disputed = self.disputed_ticket("createDispute")
+        self.assertEqual(self.ann.tries("POST", f"tickets/{disputed['id']}/resale", price=1),
+                         "400 payment_disputed")
 
         show, free, fraud = (self.seller.publish(price=price) for price in (20, 0, 20))
         [ticket], [gift] = self.ann.book(show), self.ann.book(free)
@@ -101,6 +111,10 @@ class PinnedVersion(SharedShop):
         self.assertEqual(self.ann.tries("DELETE", withdrawal), "202")
         self.assertEqual(hoarder.tries_to_hold(show, 5), "400 too_many_unpaid_places")
         self.assertIn("1 Park Street", self.only_mail(self.ann, "Changed").text)
+        eventually("the opening balances",
+                   lambda: not self.operator.does("GET", "admin/ledger")["hasUnopenedBooks"])
+        self.assertIn(disputed["orderId"], self.only_mail(self.seller, "Payment disputed").text)
+        self.assertEqual(self.mails(self.seller, "Payment charged back"), [])
 
 
 if __name__ == "__main__":

@@ -11,15 +11,22 @@ namespace usher {
 
 namespace {
 
-// Without payouts the reseller is paid by a refund, so the payment must have that much left. The
-// ticket checks all other limits, and they come first.
-Task<Ticket::OfferResale> if_refundable(Invocation call, Pass pass, Ticket::OfferResale offer) {
-  if (offer.by_payout || !Ticket::decide(&pass.ticket, offer, call.market.now())) co_return offer;
+// Without payouts the reseller is paid by a refund, so the payment must have that much left. Below
+// cluster version 13, only the order knows of a requested refund or a dispute. The ticket checks
+// all other limits, and they come first.
+Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::OfferResale offer) {
+  const auto decided = Ticket::decide(&pass.ticket, offer, call.market.now());
+  if (!decided && decided.error() == Rejection::payment_disputed)
+    co_return rejected_as(decided.error());
+  if (!decided || (offer.by_payout && all_nodes_read_release_0_4())) co_return offer;
   const auto order =
       co_await task_of(call.market.orders, &OrderService::get, pass.order, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
+  if (const auto restriction = restriction_of(*order->state, pass.id))
+    co_return rejected_as(restriction == Ticket::Restriction::refund ? Rejection::refund_in_progress
+                                                                     : Rejection::payment_disputed);
   const Order::Payment* payment = order->state->captured_payment();
-  if (payment && offer.price > refundable(*order->state, *payment))
+  if (!offer.by_payout && payment && offer.price > refundable(*order->state, *payment))
     co_return rejected_as(
         Rejection::resale_price_too_high,
         "Part of your payment was refunded, and the price cannot be more than the rest");
@@ -35,7 +42,7 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
   const auto reconciled = co_await require_reconciled(call);
   if (!reconciled) co_return tl::unexpected{reconciled.error()};
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
-  if (!pass.ticket.listing.show) co_return co_await if_refundable(call, pass, offer);
+  if (!pass.ticket.listing.show) co_return co_await if_order_allows(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
   if (!show) co_return tl::unexpected{show.error()};
   if (!show->is_upcoming) co_return rejected_as(Rejection::resale_closed);
@@ -44,7 +51,7 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
                           "The seller has stopped the sale, so tickets cannot be resold for now");
   offer.cap_percent = show->resale_cap_percent;
   offer.until = show->trade_ends_at;
-  co_return co_await if_refundable(call, pass, offer);
+  co_return co_await if_order_allows(call, pass, offer);
 }
 
 Ticket::Command resale_withdrawal(const UserId& holder) {

@@ -210,7 +210,7 @@ class Letter {
     const auto& deadline = request_.answer_by;
     return {say("Payment disputed: {title}"),
             say("A buyer has asked their bank to take back {amount} for \"{name}\".\nWhat the bank "
-                "withholds is not paid out meanwhile.") +
+                "withholds is deducted from the sale meanwhile.") +
                 ' ' +
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))

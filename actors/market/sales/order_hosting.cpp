@@ -49,6 +49,19 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
             .answer_by = dispute.answer_by});
 }
 
+// A payee who has just become known has missed the disputes so far. The opening balances cover a
+// shop's whole past, so they mail only the disputes that can still be answered.
+void tell_new_payee(MailBatch& mail, const OrderId& id, const Order::State& before,
+                    const Order::State& after) {
+  for (const Order::Payment& payment : before.payments) {
+    if (payment.disputes.empty() || payee_of(before, payment.id)) continue;
+    const UserId* payee = payee_of(after, payment.id);
+    for (const Dispute& dispute : payment.disputes)
+      if (payee && (payment.books || dispute.status != Dispute::Status::lost))
+        tell_of_dispute(mail, id, before, *payee, dispute);
+  }
+}
+
 // A resale and a cancelled show have mails of their own, and a holder who gives a ticket back needs
 // none. The mail about a lost order announces a refund to the card, of what was not charged back.
 bool is_announced(const Order::State& order, const Order::Payment& payment, const Refund& refund) {
@@ -211,11 +224,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
         mail.add(std::move(request));
     }
   }
-  if (const Order::Payment* paid = before->captured_payment();
-      paid && paid->books && !payee_of(*before, paid->id))
-    if (const UserId* payee = payee_of(order, paid->id))
-      for (const Dispute& dispute : paid->disputes)
-        tell_of_dispute(mail, id, *before, *payee, dispute);
+  tell_new_payee(mail, id, *before, order);
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);

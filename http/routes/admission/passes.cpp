@@ -270,6 +270,9 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
   auto preparing = result_of(resale_offer(context.call_by(holding->claimant.user), holding->pass,
                                           *price, context.options.connect));
   const auto prepared = co_await std::move(preparing);
+  if (!prepared && is(prepared.error(), Rejection::payment_disputed))
+    co_return error_response(400, code::payment_disputed,
+                             "A ticket cannot be resold while its payment is disputed");
   if (!prepared) co_return problem(prepared.error());
   const Ticket::OfferResale& offer = *prepared;
   const Ticket::State& ticket = holding->pass.ticket;
@@ -277,11 +280,6 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
   if (limit && *price > *limit && ticket.valid_code() && !ticket.admission)
     co_return above_limit(*limit, context.options.currency());
-  // The actor refuses this as well, with the text for a refund.
-  if (ticket.restriction.as_optional() == Ticket::Restriction::dispute && ticket.valid_code() &&
-      !ticket.admission)
-    co_return error_response(400, code::payment_disputed,
-                             "A ticket cannot be resold while its payment is disputed");
   if (offer.by_payout) {
     auto asking = refuse_unready_seller(context, offer.by.user);
     const auto refusal = co_await std::move(asking);

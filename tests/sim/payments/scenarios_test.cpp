@@ -1,6 +1,7 @@
 // Single payment stories on whole nodes, in simulated time.
 #include <doctest/doctest.h>
 
+#include "actors/market/admission/resale.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/listings/ticket_service.hpp"
@@ -255,6 +256,20 @@ TEST_CASE("a resale cannot be reserved while its ticket is being refunded") {
   });
 }
 
+TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being refunded") {
+  const BeforeUpgrade older;
+  for (const bool has_payouts : {false, true}) {
+    ResaleShop shop{has_payouts};
+    shop.stall_refunds();
+    REQUIRE(shop.refund(the_seller));
+    const Pass pass{shop.listed, shop.ticket(shop.listed), "", Pass::Status::valid, shop.at.order};
+    const auto offer = shop.await<Ticket::OfferResale>([&](auto done) {
+      resale_offer({shop.market(), the_buyer, 3'000}, pass, price, has_payouts)(done);
+    });
+    CHECK((!offer && is(offer.error(), Rejection::refund_in_progress)));
+  }
+}
+
 TEST_CASE("of a refund and a resale that start together, exactly one goes ahead") {
   in_every_resale_shop([](ResaleShop& shop) {
     shop.stall_refunds();
@@ -276,7 +291,7 @@ TEST_CASE("a refund that the order refuses leaves the resale on offer") {
   });
 }
 
-TEST_CASE("during an upgrade, a resale that is offered after its refund began cannot be paid") {
+TEST_CASE("a resale that an older node offers during its refund cannot be paid") {
   const BeforeUpgrade older;
   for (const bool has_payouts : {false, true}) {
     ResaleShop shop{has_payouts};

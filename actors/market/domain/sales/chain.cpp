@@ -83,11 +83,12 @@ std::string_view why_not_moved(const OrderId& id, const Order::State& order,
 
 bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,
                       const Order::State& earlier, const Order::State& later) {
-  if (!link.by_payout || earlier.is_called_off) return false;
+  if (earlier.is_called_off) return false;
   const Order::Payment* payment = earlier.captured_payment();
+  if (payment && is_promised(*payment, ticket)) return true;
   const TicketReturn* returned = later.find_return(ticket);
-  return (returned && !returned->to_reseller) || (payment && is_promised(*payment, ticket)) ||
-         shortfall_of_line(earlier, ticket) != Money{};
+  return link.by_payout &&
+         ((returned && !returned->to_reseller) || shortfall_of_line(earlier, ticket) != Money{});
 }
 
 bool has_uncovered_resale(const Order::State& order) {
