@@ -151,6 +151,11 @@ class Replaying(unittest.TestCase):
         if not self.has_former_nodes:  # which keep the books closed
             wait_until_opened(nodes[0])
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
+        if not self.has_former_nodes:  # the opening tells the seller of the one open dispute
+            [notice] = [mail for mail in sent if mail["Subject"].startswith("Payment disputed")]
+            self.assertRegex(notice["To"], "^seller@")
+            self.assertIn(self.recorded["names"]["order_disputed"], notice["text"])
+            sent.remove(notice)
         expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
                     else with_valid_tickets(with_date_and_venue(old))
                     for old, new in zip(self.recorded["mail"], sent, strict=True)]
