@@ -174,7 +174,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} orders of an earlier release need a review"
-          action: "GET /api/admin/ledger/debts lists them. No money moves for them until the instruction `accept` or `pay`."
+          action: "GET /api/admin/ledger/debts lists them. No money moves automatically for them until the instruction `accept` or `pay`."
       - alert: UsherBooksUnopened
         expr: max by (job) (usher_ledger_orders_unopened) > 0
         for: 6h

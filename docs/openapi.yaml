@@ -7772,7 +7772,7 @@ components:
             payeeDebt: {type: number, description: Owed by the payee.}
             advanced: {type: number, description: The part of `payeeDebt` that the shop has already paid to the buyer.}
             awaitsCover: {type: boolean, description: "A refund waits for the payee's money, or for the instruction `pay`."}
-            needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`.}
+            needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves automatically until the instruction `accept` or `pay`.}
             disputeOpen: {type: boolean, description: "A dispute or an inquiry is open, so the bank may pay the buyer too."}
             refundStatus: {$ref: '#/components/schemas/RefundStatus', description: Of the latest refund.}
             failure: {type: string, description: Why that refund failed.}

@@ -414,7 +414,7 @@ tests:
           - exp_labels: {severity: ticket, job: usher}
             exp_annotations:
               summary: "3 orders of an earlier release need a review"
-              action: "GET /api/admin/ledger/debts lists them. No money moves for them until the instruction `accept` or `pay`."
+              action: "GET /api/admin/ledger/debts lists them. No money moves automatically for them until the instruction `accept` or `pay`."
       - {eval_time: 364m, alertname: UsherBooksUnopened, exp_alerts: []}
       - eval_time: 370m
         alertname: UsherBooksUnopened

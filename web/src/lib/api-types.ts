@@ -5456,7 +5456,7 @@ export interface components {
             advanced: number;
             /** @description A refund waits for the payee's money, or for the instruction `pay`. */
             awaitsCover: boolean;
-            /** @description It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`. */
+            /** @description It had gone wrong in an earlier release. No money moves automatically until the instruction `accept` or `pay`. */
             needsReview: boolean;
             /** @description A dispute or an inquiry is open, so the bank may pay the buyer too. */
             disputeOpen?: boolean;

@@ -39,7 +39,7 @@ const decisions = {
     submit: 'End the review',
     one: (): string => 'End the review of this order?',
     all: 'End the review of all orders of this show?',
-    consequence: `From then on the usual rules apply, so refunds may be sent and payouts made or taken back. ${final}`,
+    consequence: `From then on the usual rules apply, so refunds may be sent and payouts made or taken back. If a reseller has neither the ticket nor the money, also refund their own order. ${final}`,
     yes: 'Yes, end it',
     done: (count: number): string => `The review has ended for ${orders(count)}.`,
   },

@@ -38,7 +38,7 @@ export function Debts({ token }: { token: string }): ReactNode {
       debt.payeeDebt > 0 && `The payee owes ${money(debt.payeeDebt, currency)}.`,
       debt.advanced > 0 && `The shop has advanced ${money(debt.advanced, currency)} of it.`,
     ],
-    warning: debt.needsReview && 'Under review: its money had gone wrong before the upgrade, and none moves until you decide.',
+    warning: debt.needsReview && 'Under review: its money had gone wrong before the upgrade, and none moves automatically until you decide.',
     decisions: [...(isPayable(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
     amount: debt.owed,
   });

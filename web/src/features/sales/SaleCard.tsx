@@ -78,7 +78,7 @@ function Proceeds({ sale: { payout, needsReview } }: { sale: Sale }): ReactNode 
     about(payout?.covered, (amount) => t`${amount} of the chargeback is covered by the ticket’s resale.`),
     about(payout?.withheld, (amount) => t`${amount} was kept to cover a chargeback of the sale before this one.`),
     about(payout?.debt, (amount) => t`${amount} has to be given back to the shop.`),
-    needsReview && t`No money moves for this order until the operator has reviewed it.`,
+    needsReview && t`No money moves automatically for this order until the operator has reviewed it. Ask the operator before you refund it.`,
   ].filter(Boolean);
   return sentences.length > 0 && <p>{sentences.join(' ')}</p>;
 }
