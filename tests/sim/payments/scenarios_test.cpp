@@ -166,6 +166,7 @@ TEST_CASE("a node that leads no shard can tell that the shop was not restored") 
   const NodeNumber leader = shop.members[0]->node->runtime().leaders[0];
   const Invocation call{shop.members[leader % 3]->node->market(), {}, 3'000};
   REQUIRE(shop.gateway.mode() != PaymentMode::sandbox);
+  REQUIRE(all_nodes_read_release_0_4());
   CHECK(shop.await<std::monostate>([&](auto done) { require_reconciled(call)(done); }));
 }
 
