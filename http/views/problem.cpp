@@ -200,18 +200,11 @@ Response problem(const Refusal& refusal) {
   }
   if (!rejection) return refused(refusal);
   auto answer = answer_to(*rejection);
-  const bool is_of_allocator =
-      *rejection == Rejection::ticket_reserved ||
-      (*rejection >= Rejection::invalid_order && *rejection <= Rejection::buyer_limit);
-  const bool is_of_use_case =
-      *rejection >= Rejection::waiting_room || *rejection == Rejection::ticket_withdrawn;
-  if ((is_of_allocator || is_of_use_case) && !refusal.detail.empty())
-    answer.message = refusal.detail;
-  if (*rejection == Rejection::payment_declined) {
-    // The gateway's words are meant for the buyer; other details are for the log.
-    if (!refusal.detail.empty()) answer.message = refusal.detail;
-    if (const auto why = decline::find(refusal.code); !why.empty()) answer.code = ErrorCode{why};
-  }
+  // The detail of a rejection is written for the user. That of a failure is for the log.
+  if (!refusal.detail.empty()) answer.message = refusal.detail;
+  if (const auto why = decline::find(refusal.code);
+      *rejection == Rejection::payment_declined && !why.empty())
+    answer.code = ErrorCode{why};
   if (*rejection >= Rejection::unknown_code && *rejection <= Rejection::code_exists) {
     auto at_field = problem(Complaints{{answer.code, std::string{answer.message}, "code"}});
     at_field.status = answer.status;

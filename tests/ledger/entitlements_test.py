@@ -248,8 +248,10 @@ class WithoutPayouts(LedgerShop):
     def test_a_resale_price_is_at_most_what_is_left_to_refund(self):
         [first] = self.book(self.ann)
         self.seller.does("POST", f"orders/{first['orderId']}/refunds", amount=30)
-        self.assertEqual(self.ann.tries("POST", f"tickets/{first['id']}/resale", price=70.01),
-                         "400 resale_price_too_high")
+        refused = self.ann.call("POST", f"tickets/{first['id']}/resale", price=70.01)
+        [error] = refused.json["errors"]
+        self.assertEqual((refused.status, error["code"]), (400, "resale_price_too_high"))
+        self.assertIn("Part of your payment was refunded", error["message"])
         self.resell(first, self.ann, self.ben, 70)
         self.assert_results(0, -70, 70, 0)
 

@@ -11,20 +11,25 @@ namespace usher {
 
 namespace {
 
+tl::unexpected<Refusal> refusal_during(Ticket::Restriction restriction) {
+  if (restriction == Ticket::Restriction::refund) return rejected_as(Rejection::refund_in_progress);
+  return rejected_as(Rejection::payment_disputed,
+                     "A ticket cannot be resold while its payment is disputed");
+}
+
 // Without payouts the reseller is paid by a refund, so the payment must have that much left. Below
 // cluster version 13, only the order knows of a requested refund or a dispute. The ticket checks
 // all other limits, and they come first.
 Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::OfferResale offer) {
   const auto decided = Ticket::decide(&pass.ticket, offer, call.market.now());
   if (!decided && decided.error() == Rejection::payment_disputed)
-    co_return rejected_as(decided.error());
+    co_return refusal_during(Ticket::Restriction::dispute);
   if (!decided || (offer.by_payout && all_nodes_read_release_0_4())) co_return offer;
   const auto order =
       co_await task_of(call.market.orders, &OrderService::get, pass.order, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
   if (const auto restriction = restriction_of(*order->state, pass.id))
-    co_return rejected_as(restriction == Ticket::Restriction::refund ? Rejection::refund_in_progress
-                                                                     : Rejection::payment_disputed);
+    co_return refusal_during(*restriction);
   const Order::Payment* payment = order->state->captured_payment();
   if (!offer.by_payout && payment && offer.price > refundable(*order->state, *payment))
     co_return rejected_as(

@@ -270,9 +270,6 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
   auto preparing = result_of(resale_offer(context.call_by(holding->claimant.user), holding->pass,
                                           *price, context.options.connect));
   const auto prepared = co_await std::move(preparing);
-  if (!prepared && is(prepared.error(), Rejection::payment_disputed))
-    co_return error_response(400, code::payment_disputed,
-                             "A ticket cannot be resold while its payment is disputed");
   if (!prepared) co_return problem(prepared.error());
   const Ticket::OfferResale& offer = *prepared;
   const Ticket::State& ticket = holding->pass.ticket;
