@@ -168,6 +168,16 @@ class SaleRules(ResaleCase):
         self.ben.cancel(order)
         self.assertEqual(self.ann.pass_of(self.ticket)["status"], "valid")
 
+    def test_a_listings_own_cap_tells_the_holder_of_a_reserved_offer_once(self):
+        ticket = self.ann.buy(self.seller.sell())
+        self.ann.resell(ticket)
+        order = self.ben.reserve(ticket["id"])
+        for cap in (9, 8):
+            self.seller.does("PUT", f"tickets/{ticket['id']}/resale-cap", price=cap)
+        self.ben.cancel(order)
+        eventually("the offer to end", lambda: self.ann.pass_of(ticket)["status"] == "valid")
+        self.only_mail(self.ann, "Resale ended")
+
     def test_a_cap_of_zero_ends_every_offer_but_allows_transfers(self):
         self.edit(resaleCapPercent=0)
         self.wait_until_off_sale()

@@ -35,6 +35,10 @@ OTHER_NIGHT = ["show_staff", "POST /check-ins", {"code": "$code_floor"}]
 USED_RESALE = ["operator", "POST /orders/$order_second_hand/refunds"]
 NAMED_NIGHT = ("The ticket is for another show: general, Fri 14 Jun 2047, 19:30 (Europe/Berlin), "
                "Town Hall")
+# The opening sends these, because the release had no such mail.
+LATE_NOTICES = [("Payment disputed", "seller", "order_disputed"),
+                ("Payment charged back", "seller", "order_lost"),
+                ("Your refund is delayed", "buyer", "order_owed")]
 
 
 def with_date_and_venue(mail):
@@ -151,10 +155,10 @@ class Replaying(unittest.TestCase):
         if not self.has_former_nodes:  # which keep the books closed
             wait_until_opened(nodes[0])
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
-        if not self.has_former_nodes:  # the opening tells the seller of the one open dispute
-            [notice] = [mail for mail in sent if mail["Subject"].startswith("Payment disputed")]
-            self.assertRegex(notice["To"], "^seller@")
-            self.assertIn(self.recorded["names"]["order_disputed"], notice["text"])
+        for subject, to, order in [] if self.has_former_nodes else LATE_NOTICES:
+            [notice] = [mail for mail in sent if mail["Subject"].startswith(subject)]
+            self.assertRegex(notice["To"], f"^{to}@")
+            self.assertIn(self.recorded["names"][order], notice["text"])
             sent.remove(notice)
         expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
                     else with_valid_tickets(with_date_and_venue(old))

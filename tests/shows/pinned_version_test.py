@@ -69,7 +69,7 @@ class PinnedVersion(SharedShop):
     def test_new_requests_are_refused_until_the_version_has_risen(self):
         self.refunds_wait_for_resales()
         self.released_requests_work()
-        self.disputed_ticket("lostDispute")
+        lost = self.disputed_ticket("lostDispute")
         disputed = self.disputed_ticket("createDispute")
         self.assertEqual(self.ann.tries("POST", f"tickets/{disputed['id']}/resale", price=1),
                          "400 payment_disputed")
@@ -114,7 +114,7 @@ class PinnedVersion(SharedShop):
         eventually("the opening balances",
                    lambda: not self.operator.does("GET", "admin/ledger")["hasUnopenedBooks"])
         self.assertIn(disputed["orderId"], self.only_mail(self.seller, "Payment disputed").text)
-        self.assertEqual(self.mails(self.seller, "Payment charged back"), [])
+        self.assertIn(lost["orderId"], self.only_mail(self.seller, "Payment charged back").text)
 
 
 if __name__ == "__main__":

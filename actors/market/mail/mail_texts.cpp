@@ -30,6 +30,11 @@ class Letter {
                  "account or your organisation, with its tickets and listings. Set it up again if "
                  "you still need it, or contact the shop.") +
              '\n';
+    if (request_.is_late)
+      return line(
+                 "This notice is about something that happened earlier. The shop could not send it "
+                 "at that time.") +
+             '\n';
     if (details_.overtaken == Overtaken::no) return {};
     if (details_.overtaken == Overtaken::by_cancellation)
       return line(
@@ -172,6 +177,21 @@ class Letter {
     return {say("Refund: {title}"), body + validity_line() + order_link()};
   }
 
+  // The opening puts a late one under review, so it is not retried by itself.
+  [[nodiscard]] MailText returned_refund() const {
+    if (request_.is_late)
+      return {say("Your refund is delayed: {title}"),
+              line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
+                   "shop.\nUnless the shop has paid you in another way, you are still owed this "
+                   "money. Please contact the shop.") +
+                  order_link()};
+    return {say("Your refund is delayed: {title}"),
+            line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
+                 "shop.\nYou are still owed this money, and the shop will try again. If your "
+                 "card is closed, contact the shop.") +
+                order_link()};
+  }
+
   [[nodiscard]] MailText cancellation() const {
     return {say("Cancelled: {title}"),
             line("\"{name}\" has been cancelled, and its tickets are no longer valid.") +
@@ -236,6 +256,26 @@ class Letter {
   [[nodiscard]] std::string offer_line() const {
     if (!details_.is_on_resale) return {};
     return line("It is still offered for resale. Withdraw the offer if you want to use it.");
+  }
+
+  [[nodiscard]] std::string late_resale_lines() const {
+    return (details_.overtaken == Overtaken::by_cancellation
+                ? line("The show is cancelled, and its tickets are no longer valid.")
+                : "") +
+           line("If you paid for the ticket and have had no refund, contact the shop.");
+  }
+
+  [[nodiscard]] MailText undone_resale() const {
+    if (details_.overtaken != Overtaken::no || request_.is_late)
+      return {say("Resale undone: {title}"),
+              line("The buyer of your ticket for \"{name}\" got their money back, so the resale "
+                   "is undone.\nYou do not keep the proceeds.") +
+                  (request_.is_late ? late_resale_lines() : "") + wallet_link()};
+    return {say("Your ticket is back: {title}"),
+            line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
+                 "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
+                 "may have changed.") +
+                attachment() + wallet_link()};
   }
 
   [[nodiscard]] MailText lost_resale() const {
@@ -331,11 +371,7 @@ MailText Letter::text() const {
     case MailKind::refund:
       return refund();
     case MailKind::refund_returned:
-      return {say("Your refund is delayed: {title}"),
-              line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
-                   "shop.\nYou are still owed this money, and the shop will try again. If your "
-                   "card is closed, contact the shop.") +
-                  order_link()};
+      return returned_refund();
     case MailKind::payout_reversed:
       return {
           say("Payout taken back"),
@@ -393,16 +429,7 @@ MailText Letter::text() const {
                    "still be completed. Otherwise the ticket stays yours.") +
                   wallet_link()};
     case MailKind::resale_undone:
-      if (details_.overtaken != Overtaken::no)
-        return {say("Resale undone: {title}"),
-                line("The buyer of your ticket for \"{name}\" got their money back, so the resale "
-                     "is undone.\nYou do not keep the proceeds.") +
-                    wallet_link()};
-      return {say("Your ticket is back: {title}"),
-              line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
-                   "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
-                   "may have changed.") +
-                  attachment() + wallet_link()};
+      return undone_resale();
     case MailKind::resale_lost:
     case MailKind::resale_reverted:
       return lost_resale();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/mail/mail_layout.hpp"
 #include "actors/market/mail/mail_texts.hpp"
@@ -196,7 +197,8 @@ void Mailer::count(const MailRow& mail, const Mail::Command& result) {
 Task<Mail::Command> Mailer::attempt(MailRow mail) {
   MailRequest& request = mail.state.request;
   const TimeMs now = call_.market.now();
-  if (now - mail.state.queued_at >= Mail::lifetime_ms ||
+  // Below cluster version 13, failed mail cannot be listed and resent, so it keeps waiting.
+  if ((now - mail.state.queued_at >= Mail::lifetime_ms && all_nodes_read_release_0_4()) ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
   const std::optional<OrderId> order = mail.state.order.as_optional();

@@ -38,7 +38,8 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 }
 
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
-                     const UserId& payee, const Dispute& dispute) {
+                     const UserId& payee, const Dispute& dispute,
+                     AddedField<bool, 13> is_late = {}) {
   if (dispute.status == Dispute::Status::won || payee.text.empty()) return;
   const bool is_lost = dispute.status == Dispute::Status::lost;
   mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
@@ -46,19 +47,20 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
             .about = id.hex(),
             .title = before.ticket.title,
             .amount = dispute.amount,
-            .answer_by = dispute.answer_by});
+            .answer_by = dispute.answer_by,
+            .is_late = is_late});
 }
 
-// A payee who has just become known has missed the disputes so far. The opening balances cover a
-// shop's whole past, so they mail only the disputes that can still be answered.
+// A payee who has just become known has missed the disputes so far.
 void tell_new_payee(MailBatch& mail, const OrderId& id, const Order::State& before,
                     const Order::State& after) {
   for (const Order::Payment& payment : before.payments) {
     if (payment.disputes.empty() || payee_of(before, payment.id)) continue;
     const UserId* payee = payee_of(after, payment.id);
+    if (!payee) continue;
     for (const Dispute& dispute : payment.disputes)
-      if (payee && (payment.books || dispute.status != Dispute::Status::lost))
-        tell_of_dispute(mail, id, before, *payee, dispute);
+      tell_of_dispute(mail, id, before, *payee, dispute,
+                      payment.books ? std::nullopt : std::optional{true});
   }
 }
 
@@ -141,10 +143,38 @@ void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Ord
   if (keeps_a_ticket(before) || has_cash_to_collect(order))
     mail.add({MailKind::show_cancelled, order.buyer, show, order.ticket.title});
   const bool was_undone = !before.returns.empty() && before.returns.front().to_reseller;
-  if (order.resale && order.resale->by_payout && before.captured_payment() && !was_undone &&
-      all_nodes_read_release_0_4())
+  const Order::Payment* paid = before.captured_payment();
+  if (order.resale && order.resale->by_payout && paid && paid->books && !was_undone)
     mail.add({MailKind::resale_cancelled, order.resale->reseller, show, order.ticket.title,
               order.total()});
+}
+
+// By the rules of release 0.3.0, which do not give the ticket back to its reseller.
+bool has_lost_resale_proceeds(const Order::State& order, const Order::Payment& payment) {
+  if (!order.resale || !order.resale->by_payout || &payment != order.captured_payment())
+    return false;
+  return order.is_called_off || (!order.returns.empty() && proceeds_of(order) == Money{});
+}
+
+// A payment without books is older than cluster version 13, which these kinds of mail need.
+void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& before,
+                     const Order::State& order) {
+  const auto add = [&](MailRequest request) {
+    request.is_late = true;
+    mail.add(std::move(request));
+  };
+  const std::string& title = order.ticket.title;
+  for (const Order::Payment& payment : order.payments) {
+    const Order::Payment* earlier = before.find_payment(payment.id);
+    if (!earlier || earlier->books || !payment.books) continue;
+    if (has_lost_resale_proceeds(order, payment))
+      add({MailKind::resale_undone, order.resale.value().reseller, order.ticket.id.hex(), title});
+    Money bounced;
+    for (const Refund& refund : payment.refunds)
+      if (refund.has_bounced()) bounced.minor += refund.amount.minor;
+    if (const Money owed = std::min(bounced, unsent_debt(order, payment)); owed != Money{})
+      add({MailKind::refund_returned, order.buyer, id.hex(), title, owed});
+  }
 }
 
 void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
@@ -225,6 +255,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     }
   }
   tell_new_payee(mail, id, *before, order);
+  tell_at_opening(mail, id, *before, order);
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);

@@ -19,12 +19,9 @@ void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& befor
                  const std::vector<Ticket::Event>& events, const Ticket::State& after) {
   const Ticket::Hold& sale = *before.sale();
   const std::string& title = after.listing.title;
-  const bool is_undone = after.resales.size() < before.resales.size();
-  const bool is_taken_back =
-      is_undone || !after.sale() || (after.sale()->order == sale.order && after.sale()->voided);
   const auto* released = std::get_if<Ticket::Released>(&events.back());
   if (released && released->is_move) return;  // the order tells of the new seat
-  if (sale.transferred && before.valid_code() && is_taken_back)
+  if (Ticket::voids_transfer(before, after))
     mail.add({MailKind::ticket_voided, *sale.holder, id.hex(), title});
   for (const Ticket::Event& event : events) {
     if (const auto* undone = Ticket::change_in<Ticket::ResaleUndone>(event);
@@ -33,9 +30,7 @@ void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& befor
     if (const auto* again = Ticket::change_in<Ticket::Reinstated>(event); again && !after.admission)
       mail.add({MailKind::ticket_reinstated, again->holder, id.hex(), title});
     const auto* closing = Ticket::change_in<Ticket::ResaleClosing>(event);
-    const bool is_capped =
-        Ticket::change_in<Ticket::ResaleCapped>(event) && before.resale && !after.resale;
-    if (is_capped || (closing && !closing->by_holder))
+    if (Ticket::caps_offer(before, event) || (closing && !closing->by_holder))
       mail.add({MailKind::resale_ended, *sale.holder, id.hex(), title});
   }
 }
@@ -115,6 +110,7 @@ void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
         !sale->voided)
       mail.add({MailKind::show_cancelled, *sale->holder, listing.show->hex(), listing.title});
   }
+  // Below version 13, the mail waits for the opening (shows/allocation/missed_notices.cpp).
   if (before && before->sale() && all_nodes_read_release_0_4())
     tell_holder(mail, id, *before, events, after);
 }

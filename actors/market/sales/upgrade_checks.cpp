@@ -13,16 +13,14 @@ Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> o
                                        Order::RequestRefund refund, TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
   const Order::State& before = *order.state;
-  const auto decided = Order::decide(&before, refund, market.now());
-  if (!decided) co_return rejected_as(decided.error());
-  Order::State after = before;
-  for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
+  const auto after = after_refund(before, refund, market.now());
+  if (!after) co_return rejected_as(after.error());
 
   // All tickets are read first, so that a reserved one does not cost the others their offers.
   std::vector<std::pair<TicketId, Seen<Ticket>>> offered;
   const auto items = before.items();
   for (const LineItem& item : items) {
-    if (!is_taken_back(before, after, item.ticket)) continue;
+    if (!is_taken_back(before, *after, item.ticket)) continue;
     const auto seen = co_await task_of(market.tickets, &TicketService::get, item.ticket,
                                        kept.seen_at(market.now()));
     if (!seen) co_return tl::unexpected{seen.error()};

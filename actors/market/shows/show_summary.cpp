@@ -15,7 +15,9 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
   return {.id = id,
           .seller = show.seller,
           .occasion = details.occasion(),
-          .former = show.notice ? std::optional{show.notice->before} : std::nullopt,
+          .former = show.notice && show.notice->before != details.occasion()
+                        ? std::optional{show.notice->before}
+                        : std::nullopt,
           .description = details.description,
           .organizer = details.organizer,
           .trade_ends_at = show.trade_ends_at(),

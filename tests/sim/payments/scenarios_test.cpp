@@ -3,8 +3,10 @@
 
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/codec/forms.hpp"
@@ -268,6 +270,39 @@ TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being
       resale_offer({shop.market(), the_buyer, 3'000}, pass, price, has_payouts)(done);
     });
     CHECK((!offer && is(offer.error(), Rejection::refund_in_progress)));
+  }
+}
+
+TEST_CASE("a holder is told once of a ticket that is voided before its order's books are opened") {
+  for (const bool is_upgraded : {false, true}) {
+    CAPTURE(is_upgraded);
+    std::optional<BeforeUpgrade> older{std::in_place};
+    Shop shop;
+    shop.options.attaches = true;  // mail
+    shop.open();
+    REQUIRE(shop.pay("pm_visa"));
+    const auto ask = [&](const Ticket::Command& command) {
+      REQUIRE(shop.await<Seen<Ticket>>([&](auto done) {
+        shop.market().tickets.ask(shop.listed, command, {shop.deadline(), {}}, done);
+      }));
+    };
+    ask(Ticket::Reissue{{the_buyer, shop.at.order}, {"friend"}, CodeId{shop.listed.bytes()}});
+    if (is_upgraded) older.reset();
+    ask(Ticket::Void{shop.at.order, shop.market().now()});
+    older.reset();
+
+    const auto opened = shop.await<std::size_t>([&](auto done) {
+      open_old_books({shop.market(), Principal::the_operator(), 3'000})(done);
+    });
+    CHECK(opened.value() == 1);
+    const auto mail = shop.await<Page<MailRow>>([&](auto done) {
+      shop.market().outbox.mail_of(shop.at.order, {10, {}}, done);
+    });
+    REQUIRE(mail.value().rows.size() == 1);
+    const MailRequest& request = mail->rows.front().state.request;
+    CHECK(request.kind == MailKind::ticket_voided);
+    CHECK(request.to.text == "friend");
+    CHECK(request.is_late.has_value() != is_upgraded);
   }
 }
 

@@ -105,6 +105,7 @@ struct MailRequest {
   TimeMs until = 0;                       // when its link or offer expires; 0: never
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
+  AddedField<bool, 13> is_late = {};  // true or empty: its cause is older than cluster version 13
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -46,6 +46,16 @@ Money cover_between(const TicketId& ticket, const Order::State& earlier,
   return std::min(shortfall_of_line(earlier, ticket), proceeds_of(later));
 }
 
+tl::expected<Order::State, Rejection> after_refund(const Order::State& order,
+                                                   const Order::RequestRefund& request,
+                                                   TimeMs now) {
+  const auto decided = Order::decide(&order, request, now);
+  if (!decided) return tl::unexpected{decided.error()};
+  Order::State after = order;
+  for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
+  return after;
+}
+
 bool is_taken_back(const Order::State& before, const Order::State& after, const TicketId& ticket) {
   return restriction_of(after, ticket) == Ticket::Restriction::refund &&
          restriction_of(before, ticket) != Ticket::Restriction::refund;

@@ -114,11 +114,6 @@ Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
   return Events{};
 }
 
-bool concerns_tickets(const Show::Details& before, const Show::Details& after) {
-  return before.occasion() != after.occasion() || before.sale_closes_at != after.sale_closes_at ||
-         before.resale_cap_percent != after.resale_cap_percent;
-}
-
 // Those that change something, each with the old name as the show spells it.
 std::vector<Show::Rename> effective_renames(const Show::State& show, const Show::Edit& edit) {
   std::vector<Show::Rename> renames;
@@ -277,6 +272,12 @@ Outcome handle(const Show::State& show, const Show::SetPicture& wanted, TimeMs) 
   return Events{Show::PictureSet{std::move(picture), wanted.files}};
 }
 
+Outcome handle(const Show::State& show, const Show::CatchUp& missed, TimeMs now) {
+  const bool is_done = missed.notice ? show.notice.has_value() : show.follow_up_at.has_value();
+  if (is_done || !show.is_listed()) return Events{};
+  return Events{Show::Edited{show.details, show.categories, now, true, {}, missed.notice}};
+}
+
 Outcome events_for_model(const Show::State& show, const Show::Model& model, TimeMs now) {
   auto events = edit_events(show, merged_edit(show, model), now);
   if (!events) return events;
@@ -375,6 +376,8 @@ void fold(Show::State& show, const Show::Edited& event) {
     start_follow_up(show, event.at);
     if (Occasion before = show.details.occasion(); before != event.details.occasion())
       show.notice = Show::Notice{*show.follow_up_at, std::move(before)};
+    if (event.missed)
+      show.notice = Show::Notice{*show.follow_up_at, event.missed->before, event.missed->at};
   }
   show.details = event.details;
   show.categories = event.categories;
@@ -614,6 +617,11 @@ std::string Show::objection(const State* state, const Command& command) {
     if (const auto outcome = show_rules::outcome_of(state, command, now); !outcome)
       return outcome.error().message;
   return {};
+}
+
+bool concerns_tickets(const Show::Details& before, const Show::Details& after) {
+  return before.occasion() != after.occasion() || before.sale_closes_at != after.sale_closes_at ||
+         before.resale_cap_percent != after.resale_cap_percent;
 }
 
 std::string_view name_of(Show::Status status) {

@@ -152,6 +152,12 @@ struct Show {
     std::uint64_t revision = 0;
     bool operator==(const CommonMove&) const = default;
   };
+  // The last change of the occasion below cluster version 13.
+  struct MissedEdit {
+    TimeMs at = 0;
+    Occasion before;  // as in Notice
+    bool operator==(const MissedEdit&) const = default;
+  };
 
   struct Create {
     UserId seller;
@@ -225,8 +231,15 @@ struct Show {
     PictureFiles files;
     bool operator==(const SetPicture&) const = default;
   };
+  // Starts the follow-up of edits that were made below cluster version 13, unless a later change
+  // has done so. It is recorded as an edit that changes no details.
+  struct CatchUp {
+    static constexpr std::uint16_t since = 13;
+    std::optional<MissedEdit> notice;
+    bool operator==(const CatchUp&) const = default;
+  };
   using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind,
-                               TakeDown, MarkSeats, Follow, Announce, SetPicture>;
+                               TakeDown, MarkSeats, Follow, Announce, SetPicture, CatchUp>;
 
   struct Created {
     UserId seller;
@@ -242,6 +255,7 @@ struct Show {
     TimeMs at = 0;
     AddedField<bool, 13> follows_up = {};
     AddedField<std::vector<Rename>, 13> renames = {};
+    AddedField<MissedEdit, 13> missed = {};  // of CatchUp
     bool operator==(const Edited&) const = default;
   };
   struct PlanPieceStored {
@@ -291,8 +305,9 @@ struct Show {
 
   // A change of which the holders are told.
   struct Notice {
-    TimeMs at = 0;  // of its follow-up
-    Occasion before;
+    TimeMs at = 0;    // of its follow-up
+    Occasion before;  // equal to the present one if the holders knew different ones
+    AddedField<TimeMs, 13> edited_at = {};  // if the follow-up started later; see CatchUp
     bool operator==(const Notice&) const = default;
   };
 
@@ -354,5 +369,7 @@ struct Show {
 
 constexpr Show::Stage last_of(Show::Stage) { return Show::Stage::cancelled; }
 [[nodiscard]] std::string_view name_of(Show::Status status);
+// Whether this edit of a published show needs a follow-up (S4).
+[[nodiscard]] bool concerns_tickets(const Show::Details& before, const Show::Details& after);
 
 }  // namespace usher

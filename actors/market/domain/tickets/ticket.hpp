@@ -518,6 +518,10 @@ struct Ticket {
   }
   static const Listing& listing_in(const Event& event);
   static Listing& listing_in(Event& event);
+  // Whether this change takes a valid ticket from a holder who got it by transfer.
+  static bool voids_transfer(const State& before, const State& after);
+  // Whether the event sets a cap that ends the offer, at once or when its reservation ends.
+  static bool caps_offer(const State& before, const Event& event);
   // How a recorded event breaks T4 to T6; empty if it does not. Independent of decide().
   static std::string_view violation(const State& before, const Event& event);
 };

@@ -412,6 +412,19 @@ const Ticket::Hold* Ticket::State::sale() const {
   return hold && hold->sold ? &*hold : nullptr;
 }
 
+bool Ticket::voids_transfer(const State& before, const State& after) {
+  if (!before.valid_code() || !before.sale()->transferred) return false;
+  const bool is_undone = after.resales.size() < before.resales.size();
+  const Hold* sale = after.sale();
+  return is_undone || sale == nullptr || (sale->order == before.sale()->order && sale->voided);
+}
+
+bool Ticket::caps_offer(const State& before, const Event& event) {
+  const auto* capped = change_in<ResaleCapped>(event);
+  const auto exceeds = [&](std::optional<Money> cap) { return cap && before.listing.price > *cap; };
+  return capped != nullptr && before.resale && exceeds(capped->cap) && !exceeds(before.resale_cap);
+}
+
 std::optional<CodeId> Ticket::State::valid_code() const {
   const Hold* sold = sale();
   if (!sold || sold->voided || called_off) return std::nullopt;

@@ -33,19 +33,28 @@ void ClearingBatch::run(Transaction::Done done) {
   for (Request& request : requests_) {
     const OrderId& id = *order_in(request.ask.command);
     if (id.slot() == clearer_.slot())
-      transaction_.include<Order>(id);
+      include(id);
     else
       request.answer.emplace(refused_for(Rejection::not_found));
   }
   acquire_then(&ClearingBatch::include_tickets);
 }
 
+void ClearingBatch::include(const OrderId& id) {
+  transaction_.include<Order>(id);
+  orders_.insert(id);
+}
+
 void ClearingBatch::acquire_then(void (ClearingBatch::*step)()) {
   transaction_.acquire([this, step](std::optional<Failure> failure) {
-    if (!failure) return (this->*step)();
-    transaction_.abort();
-    std::exchange(done_, {})(failure);
+    if (failure) return fail(*failure);
+    (this->*step)();
   });
+}
+
+void ClearingBatch::fail(Failure failure) {
+  transaction_.abort();
+  std::exchange(done_, {})(failure);
 }
 
 void ClearingBatch::include_tickets() {
@@ -72,17 +81,18 @@ void ClearingBatch::include_other_orders() {
   for (const TicketId& id : tickets_) {
     const TicketState found = ticket(id);
     INVARIANT(found != nullptr);
-    if (const Ticket::Hold* sale = found->sale()) transaction_.include<Order>(sale->order);
+    if (const Ticket::Hold* sale = found->sale()) include(sale->order);
     for (const Ticket::Resold& link : found->resales) {
-      transaction_.include<Order>(link.from);
-      transaction_.include<Order>(link.to);
+      include(link.from);
+      include(link.to);
     }
   }
-  acquire_then(&ClearingBatch::clear_and_commit);
+  acquire_then(&ClearingBatch::include_missed_notices);
 }
 
 void ClearingBatch::clear_and_commit() {
-  now_ = clock_.now_ms();
+  now_ = runtime_.clock.now_ms();
+  stage_missed_notices();
   for (Request& request : requests_) {
     if (request.answer || !request.ask.done) continue;
     const OrderId& id = *order_in(request.ask.command);
@@ -165,12 +175,10 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
   request.is_cleared = true;
   if (request.only_relists) return relist(id, std::move(request));
   const OrderState before = order(id);
-  const auto decided = Order::decide(before.get(), request, now_);
-  if (!decided) return refused_for(decided.error());
-  Order::State after = *before;
-  for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
+  const auto after = after_refund(*before, request, now_);
+  if (!after) return refused_for(after.error());
   for (const LineItem& line : before->items())
-    if (const auto why = why_not_taken_back(id, *before, after, line.ticket, *ticket(line.ticket),
+    if (const auto why = why_not_taken_back(id, *before, *after, line.ticket, *ticket(line.ticket),
                                             request.by_holder.has_value()))
       return refused_for(*why);
   stage(id, request);

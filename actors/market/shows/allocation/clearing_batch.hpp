@@ -7,9 +7,12 @@
 // locks.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
+#include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
 
 namespace usher {
@@ -23,7 +26,8 @@ class ClearingBatch {
   // The stock is null for a standalone ticket. Stock and requests must outlive the batch.
   ClearingBatch(Transaction::Site site, ShowId clearer, Stock* stock,
                 std::vector<Request>& requests)
-      : clock_(site.runtime->clock),
+      : runtime_(*site.runtime),
+        coordinator_(site.coordinator),
         transaction_(std::move(site)),
         clearer_(clearer),
         stock_(stock),
@@ -38,7 +42,15 @@ class ClearingBatch {
   using OrderState = std::shared_ptr<const Order::State>;
   using TicketState = std::shared_ptr<const Ticket::State>;
 
+  // What the holders of orders without books were not told.
+  struct Missed {
+    std::map<MailId, Mail::Queue> mail;
+    std::optional<Show::CatchUp> edits;
+  };
+
+  void include(const OrderId& id);
   void acquire_then(void (ClearingBatch::*step)());
+  void fail(Failure failure);
   void include_tickets();
   void include_other_orders();
   void clear_and_commit();
@@ -54,6 +66,10 @@ class ClearingBatch {
   void pass_on_proceeds(const TicketId& id);
   void restrict(const TicketId& id);
 
+  // These two are in missed_notices.cpp.
+  void include_missed_notices();
+  void stage_missed_notices();
+
   // These two are in seat_moves.cpp.
   [[nodiscard]] Answered<void> move_seats(const Allocator::Move& wanted);
   void exchange(const OrderId& id, const SeatMove& move, const Inventory::Pick& pick, CodeId code);
@@ -67,7 +83,8 @@ class ClearingBatch {
   void stage(const OrderId& id, const Order::Command& command);
   void stage(const TicketId& id, const Ticket::Command& command);
 
-  const Clock& clock_;
+  const Runtime& runtime_;
+  caf::event_based_actor* coordinator_;
   Transaction transaction_;
   const ShowId clearer_;
   Stock* stock_;
@@ -75,6 +92,8 @@ class ClearingBatch {
   Transaction::Done done_;
   TimeMs now_ = 0;
   std::set<TicketId> tickets_;
+  std::set<OrderId> orders_;
+  Missed missed_;
 };
 
 }  // namespace usher

@@ -30,6 +30,7 @@ void AllocationBatch::follow_tickets() {
       Ticket::FollowShow{show.details.title, show.trade_ends_at(), show.details.resale_cap_percent,
                          show.stage == Show::Stage::stopped, show.is_taken_down.has_value()};
   const bool has_notice = show.notice && show.notice->at > stock_->progress.followed_up_at;
+  const TimeMs edited_at = has_notice ? show.notice->edited_at.value_or(show.notice->at) : 0;
   const auto is_new = [this](const ShowMessage& message) {
     return message.at > stock_->progress.followed_up_at;
   };
@@ -46,7 +47,7 @@ void AllocationBatch::follow_tickets() {
     if (const auto& hold = ticket->hold; hold && !hold->sold) {
       change(hold->order,
              Order::LimitDeadline{ticket->resale ? show.trade_ends_at() : show.sale_closes_at()});
-      if (has_notice) change(hold->order, Order::TellOfChange{show.notice->at, *hold->holder});
+      if (has_notice) change(hold->order, Order::TellOfChange{edited_at, *hold->holder});
     }
     if (has_notice) {
       const Order::FollowShowEnd ends{show.details.occasion().end()};
@@ -54,7 +55,7 @@ void AllocationBatch::follow_tickets() {
       for (const Ticket::Resold& resold : ticket->resales) change(resold.from, ends);
     }
     if (has_notice && ticket->valid_code())
-      change(ticket->sale()->order, Order::TellOfChange{show.notice->at, *ticket->sale()->holder});
+      change(ticket->sale()->order, Order::TellOfChange{edited_at, *ticket->sale()->holder});
     if (has_message && ticket->valid_code() &&
         stock_->follow_up.told.insert(ticket->sale()->holder.value().text).second)
       for (std::size_t i = 0; i < show.messages->size(); ++i)

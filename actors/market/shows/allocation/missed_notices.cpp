@@ -1,0 +1,156 @@
+// Below cluster version 13, release 0.3.0 must be able to read the journal, so it stores neither
+// the newer kinds of mail nor a show's follow-up. The clearing that opens an order's books finds in
+// the histories what holders were not told, and commits it in the same append.
+#include <caf/event_based_actor.hpp>
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/outbox/mail_hosting.hpp"
+#include "actors/market/shows/allocation/clearing_batch.hpp"
+#include "actors/market/shows/show_hosting.hpp"
+#include "actors/runtime/projections/page_of_rows.hpp"
+#include "actors/runtime/shard_map.hpp"
+
+namespace usher {
+namespace {
+
+// Calls visit(before, event, after) for each event but the first. False if one cannot be read.
+template <class A, class Visit>
+bool visit_changes(const Journal& journal, const typename A::Key& id, Visit visit) {
+  constexpr std::size_t page_records = 32;  // a show's records can be large
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(id.slot());
+  std::optional<typename A::State> state;
+  for (Version version = 0;; version += page_records) {
+    const auto records = journal.read_stream(shard, stream_of(id), version, page_records);
+    if (!records) return false;
+    for (const Record& record : *records) {
+      const auto event = decode_event<A>(record.type, record.schema, record.payload);
+      if (!event) return false;
+      auto after = A::evolve(state ? &*state : nullptr, *event);
+      if (state) visit(*state, *event, after);
+      state = std::move(after);
+    }
+    if (records->size() < page_records) return true;
+  }
+}
+
+// A withdrawn offer is no news once its holder has used, passed on or offered the ticket again.
+Answered<std::optional<MailRequest>> last_notice_of_sale(const Journal& journal,
+                                                         const OrderId& order, const TicketId& id) {
+  std::optional<MailRequest> voided;
+  std::optional<MailRequest> withdrawn;
+  const auto visit = [&](const Ticket::State& before, const Ticket::Event& event,
+                         const Ticket::State& after) {
+    const Ticket::Hold* sale = before.sale();
+    if (!sale || sale->order != order || !sale->holder) return;
+    const auto notice = [&](MailKind kind) {
+      return MailRequest{.kind = kind,
+                         .to = *sale->holder,
+                         .about = id.hex(),
+                         .title = after.listing.title,
+                         .is_late = true};
+    };
+    if (Ticket::voids_transfer(before, after)) voided = notice(MailKind::ticket_voided);
+    if (Ticket::caps_offer(before, event)) withdrawn = notice(MailKind::resale_ended);
+    if (!after.valid_code() || after.sale()->holder != sale->holder ||
+        Ticket::change_in<Ticket::ResaleOffered>(event) || after.admission)
+      withdrawn.reset();
+  };
+  if (!visit_changes<Ticket>(journal, id, visit)) return failed_with(Failure::unavailable);
+  return voided ? voided : withdrawn;
+}
+
+Answered<std::vector<MailRequest>> read_missed_mail(const Journal& journal, const OrderId& id,
+                                                    const Order::State& order) {
+  std::vector<MailRequest> missed;
+  for (const LineItem& line : order.items()) {
+    const auto notice = last_notice_of_sale(journal, id, line.ticket);
+    if (!notice) return tl::unexpected{notice.error()};
+    if (*notice) missed.push_back(**notice);
+  }
+  if (missed.empty()) return missed;
+
+  // A ticket that changed between the upgrade and the opening has queued its own mail.
+  const ShardSet shards{ShardMap{journal.shard_count()}.shard_of(id.slot())};
+  RowQuery query{static_cast<std::uint8_t>(View::mail_by_order), raw_key(id), {}};
+  query.shards = &shards;
+  const auto leave_out = [&](const Row&, const RowState<Mail>& queued) {
+    const MailRequest& known = queued.state.request;
+    std::erase_if(missed, [&](const MailRequest& each) {
+      return each.kind == known.kind && each.about == known.about;
+    });
+  };
+  const auto is_full = [] { return false; };
+  if (!read_page_of<Mail>(journal, query, is_full, leave_out))
+    return failed_with(Failure::unavailable);
+  return missed;
+}
+
+Answered<std::optional<Show::CatchUp>> read_missed_edits(const Journal& journal, const ShowId& id) {
+  std::optional<Show::CatchUp> missed;
+  const auto visit = [&](const Show::State& before, const Show::Event& event,
+                         const Show::State& after) {
+    const auto* edit = std::get_if<Show::Edited>(&event);
+    if (!edit || edit->follows_up || !before.was_published ||
+        !concerns_tickets(before.details, after.details))
+      return;
+    if (!missed) missed.emplace();
+    if (before.details.occasion() != after.details.occasion())
+      missed->notice =
+          Show::MissedEdit{edit->at, (missed->notice ? after : before).details.occasion()};
+  };
+  if (!visit_changes<Show>(journal, id, visit)) return failed_with(Failure::unavailable);
+  return missed;
+}
+
+}  // namespace
+
+void ClearingBatch::include_missed_notices() {
+  const TimeMs now = runtime_.clock.now_ms();
+  std::map<OrderId, OrderState> unopened;
+  for (const OrderId& id : orders_)
+    if (const OrderState found = order(id); found && !has_books(*found)) unopened[id] = found;
+  if (unopened.empty() || (stock_ && now >= stock_->inventory.show().details.occasion().end()))
+    return clear_and_commit();
+  if (!runtime_.options.attaches) unopened.clear();  // mail is off
+  // A batch that fails discards the stock, and with it this mark.
+  const bool reads_show = stock_ != nullptr && !std::exchange(stock_->has_caught_up, true);
+
+  const auto missed = std::make_shared<Missed>();
+  Job job{[missed, unopened, reads_show, now, show = clearer_, &journal = runtime_.journal] {
+    for (const auto& [id, state] : unopened) {
+      const auto requests = read_missed_mail(journal, id, *state);
+      if (!requests) return caf::make_message(false);
+      for (const MailRequest& request : *requests) {
+        const auto origin = std::hash<std::string>{}(id.hex() + request.about);
+        missed->mail[MailId::mint(now, id.slot(), origin)] = {request, {}, id};
+      }
+    }
+    if (!reads_show) return caf::make_message(true);
+    const auto edits = read_missed_edits(journal, show);
+    if (edits) missed->edits = *edits;
+    return caf::make_message(edits.has_value());
+  }};
+  const auto include_all = [this, missed](bool is_read) {
+    if (!is_read) return fail(Failure::unavailable);
+    missed_ = std::move(*missed);
+    for (const auto& [id, queue] : missed_.mail) transaction_.include<Mail>(id, /*is_new=*/true);
+    if (missed_.edits) transaction_.include<Show>(clearer_);
+    acquire_then(&ClearingBatch::clear_and_commit);
+  };
+  coordinator_->request(runtime_.duty, caf::infinite, std::move(job))
+      .then(include_all, [this](const caf::error&) { fail(Failure::overloaded); });
+}
+
+void ClearingBatch::stage_missed_notices() {
+  for (const auto& [id, queue] : missed_.mail)
+    static_cast<void>(transaction_.stage<Mail>(id, queue, now_));
+  if (missed_.edits) static_cast<void>(transaction_.stage<Show>(clearer_, *missed_.edits, now_));
+}
+
+}  // namespace usher
