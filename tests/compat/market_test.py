@@ -59,6 +59,11 @@ def with_valid_tickets(mail):
     return mail | {"text": mail["text"].replace("to show it.\r\n", f"to show it.\r\n{left}")}
 
 
+def with_sales_page(mail):
+    """In release 0.3.0, a seller's sales were on the page that now has the tickets they bought."""
+    return mail | {"text": mail["text"].replace("/my-tickets", "/sales")}
+
+
 def with_resale_and_test(sales, is_upgrading):
     """The two new columns of sales.csv. Nothing is resold, and all money is the sandbox's."""
     header, *rows = sales.splitlines()
@@ -160,8 +165,8 @@ class Replaying(unittest.TestCase):
             self.assertRegex(notice["To"], f"^{to}@")
             self.assertIn(self.recorded["names"][order], notice["text"])
             sent.remove(notice)
-        expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
-                    else with_valid_tickets(with_date_and_venue(old))
+        expected = [old if self.has_former_nodes and without_tokens([new]) == without_tokens([old])
+                    else with_sales_page(with_valid_tickets(with_date_and_venue(old)))
                     for old, new in zip(self.recorded["mail"], sent, strict=True)]
         self.assertEqual(without_tokens(sent), without_tokens(expected), self.label)
         found = [line for turn, old in enumerate(self.recorded["reads"])

@@ -165,15 +165,15 @@ class WrongResales(OpeningCase):
         return [self.call(who, "GET /seller/balance")["test"]["paid"]
                 for who in ("seller", "buyer")]
 
-    def test_a_reseller_without_ticket_or_money_is_listed_and_can_be_compensated(self):
+    def test_a_reseller_without_ticket_or_money_is_owed_the_price(self):
         self.assertEqual(self.debts(),
-                         {"order_refunded": (0, True), "order_refunded_resale": (0, True)})
+                         {"order_refunded": (100, True), "order_refunded_resale": (0, True)})
         self.assertEqual(self.paid(), [285, 114])
         for order in ("refunded", "refunded_resale"):
             self.instruct(order, "accept")
-        self.call("operator", "POST /orders/$order_refunded/refunds", {"amount": 100})
         eventually("the refund", lambda: self.debts() == {})
         self.assertEqual(self.paid(), [190, 114])
+        self.assertEqual(self.call("buyer", "GET /orders/$order_refunded/payment")["refunded"], 100)
 
     def test_an_old_resale_that_is_refunded_now_returns_its_ticket(self):
         self.call("operator", "POST /orders/$order_sound_resale/refunds", {})

@@ -708,6 +708,22 @@ TEST_CASE("opening the books of an earlier release posts what has moved") {
   }
 }
 
+TEST_CASE("a chargeback counts towards the price of a forfeited ticket, until it is reversed") {
+  for (const std::int64_t amount : {3'000, 10'000}) {
+    Sale sale{Payouts::of_earlier_release, {10'000, 10'000}};
+    sale.run(Order::NoteResale{seat(0), OrderId::mint(1'000, 0, 9), {6'000}, true, 1});
+    sale.run(Order::OpenBooks{UserId{"seller"}, /*has_broken_chain=*/true, seat(0)});
+    CHECK(sale.credit(owed) == 10'000);
+    CHECK(sale.remind(100 * hour_ms).empty());
+    sale.dispute_is(Dispute::Status::lost, amount);
+    CHECK(sale.credit(owed) == 10'000 - amount);
+    CHECK(sale.order.returns.empty());
+    CHECK(shortfalls_of(sale.order) == std::vector<Money>(2));
+    sale.dispute_is(Dispute::Status::won, amount);
+    CHECK(sale.credit(owed) == 10'000);
+  }
+}
+
 TEST_CASE("a ticket that an earlier release both refunded and resold needs a review") {
   for (const bool by_payout : {false, true})
     for (const std::uint64_t refunded : {0U, 1U}) {

@@ -1,43 +1,15 @@
 """What a cluster cannot mail below version 13, it mails once when the version has risen."""
-import os
 import unittest
-from pathlib import Path
 
-from ledger_shop import DIRECT, LedgerShop
 from mail_server import codes_in
-from program import cluster_settings, eventually
+from pinned_shop import PinnedShop
+from program import eventually
 
 LATE = "This notice is about something that happened earlier."
 VOID = "Ticket no longer valid"
-UNPINNED = {"cluster.version_max": "0"}
 
 
-@unittest.skipUnless(Path(os.environ["USHER_BIN"]).with_name("libusher_raft.so").exists(),
-                     "built without Raft")
-class PinnedShop(LedgerShop):
-    """The version rises only once, so each subclass has one test."""
-    sends_mail = True
-
-    @classmethod
-    def setUpClass(cls):
-        cls.settings = cluster_settings(1)[0] | DIRECT | {"cluster.version_max": "12"}
-        super().setUpClass()
-
-    def setUp(self):
-        self.orders = []
-        super(LedgerShop, self).setUp()  # there are no books to read yet
-        self.show = self.seller.publish(price=100)
-
-    def let_days_pass(self, days):
-        """From the next restart on."""
-        self.program.environment = {"LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
-                                    "USHER_TEST_CLOCK_AHEAD_S": str(days * 86_400)}
-
-    def upgrade(self):
-        self.restart(UNPINNED)
-        eventually("the opening balances", lambda: self.operator.call(
-            "GET", "admin/ledger").json.get("hasUnopenedBooks") is False)
-
+class NoticeCase(PinnedShop):
     def edit(self, **fields):
         self.seller.does("PUT", f"shows/{self.show}", **fields)
 
@@ -47,7 +19,7 @@ class PinnedShop(LedgerShop):
         return text
 
 
-class Money(PinnedShop):
+class Money(NoticeCase):
     def test_chargebacks_returned_refunds_and_undone_resales_are_told_however_old(self):
         lost = self.buy_listing(self.ann, "laterDispute")
         self.charge_back(lost)
@@ -75,7 +47,7 @@ class Money(PinnedShop):
             self.assertEqual(self.mails(self.ben, "Your refund is delayed"), [])
 
 
-class Tickets(PinnedShop):
+class Tickets(NoticeCase):
     def give_away(self, ticket):
         recipient = self.person()
         self.ann.transfer(ticket, recipient)
@@ -106,7 +78,7 @@ class Tickets(PinnedShop):
             self.assertEqual(self.mails(person, VOID), [])
 
 
-class Offers(PinnedShop):
+class Offers(NoticeCase):
     def test_a_reseller_is_told_of_a_withdrawn_offer_unless_there_is_a_new_one(self):
         for reseller in (self.ann, self.ben):
             ticket = self.buy_listing(reseller)
@@ -125,7 +97,7 @@ class Offers(PinnedShop):
         self.assertEqual(self.mails(self.ben, "Resale ended") + self.mails(capped, "Changed"), [])
 
 
-class Edits(PinnedShop):
+class Edits(NoticeCase):
     def test_an_edit_reaches_the_tickets_and_those_who_bought_before_it(self):
         later, twice, untouched = (self.person() for _ in range(3))
         own, given = self.book(self.ann, 2)
@@ -154,7 +126,7 @@ class Edits(PinnedShop):
         self.assertEqual(self.visitor.does("GET", f"shows/{self.show}")["version"], version)
 
 
-class Outage(PinnedShop):
+class Outage(NoticeCase):
     def test_mail_does_not_expire_while_it_could_not_be_listed_as_failed(self):
         self.mail_server.refusals = ["451 try again"] * 1_000
         self.book(self.ann)

@@ -320,7 +320,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await held.getByLabel('For all orders of this show').check();
   await held.getByLabel('Reason').fill('Agreed with the theatre');
   for (const name of ['Release', 'Yes, release']) await press(operator.page, name);
-  await sees(operator.page, 'No money is held.');
+  await sees(operator.page, 'No sale is waiting for its release.');
   for (const name of ['Run payouts now', 'Yes, run them']) await press(operator.page, name);
   await sees(operator.page, 'The payout run has finished.');
   await expectBalances((paid) => [0, 0, paid]);

@@ -13,7 +13,7 @@ namespace {
 // What must have gone back, or be owed, for one line of a paid order.
 Money due_back(const OrderId& id, const Order::State& order, const LineItem& line,
                const Ticket::State& ticket) {
-  if (order.is_called_off) return line.price;
+  if (order.is_called_off || is_forfeited(order, line.ticket)) return line.price;
   if (const TicketResale* resale = order.find_resale(line.ticket))
     return resale->by_payout ? Money{} : std::min(resale->price, line.price);
   const Ticket::Hold* sale = ticket.sale();

@@ -262,7 +262,9 @@ class Letter {
     return (details_.overtaken == Overtaken::by_cancellation
                 ? line("The show is cancelled, and its tickets are no longer valid.")
                 : "") +
-           line("If you paid for the ticket and have had no refund, contact the shop.");
+           line(
+               "You do not get the ticket back. Unless it was used, whoever paid for it is owed "
+               "its price. Contact the shop if that refund does not arrive.");
   }
 
   [[nodiscard]] MailText undone_resale() const {
@@ -367,7 +369,7 @@ MailText Letter::text() const {
       return {say("Sold: {title}"),
               line("You sold {count, plural, one {# ticket} other {# tickets}} for \"{name}\" at "
                    "{amount}.") +
-                  link(details_.organisation.empty() ? "/my-tickets" : sales_page())};
+                  link(sales_page())};
     case MailKind::refund:
       return refund();
     case MailKind::refund_returned:
@@ -419,7 +421,8 @@ MailText Letter::text() const {
                   order_link()};
     case MailKind::ticket_voided:
       return {say("Ticket no longer valid: {title}"),
-              line("The ticket for \"{name}\" that was transferred to you was refunded, given back "
+              line("The ticket for \"{name}\" that was transferred to you was refunded, charged "
+                   "back, given back "
                    "or voided.\nIts code no longer works.") +
                   wallet_link()};
     case MailKind::resale_ended:

@@ -7,6 +7,7 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
@@ -153,7 +154,7 @@ void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Ord
 bool has_lost_resale_proceeds(const Order::State& order, const Order::Payment& payment) {
   if (!order.resale || !order.resale->by_payout || &payment != order.captured_payment())
     return false;
-  return order.is_called_off || (!order.returns.empty() && proceeds_of(order) == Money{});
+  return order.is_called_off || is_forfeiting_resale(order);
 }
 
 // A payment without books is older than cluster version 13, which these kinds of mail need.

@@ -62,6 +62,17 @@ struct Shop : ShopCluster {
                 .value()
                 .state;
   }
+  void decide_dispute(Dispute::Status status) {
+    entry().disputes = {{"dp_1", status, price}};
+    REQUIRE(sync(at, SyncTopic::disputes));
+    pass(5'000);
+  }
+  std::size_t open_books() {
+    return await<std::size_t>([&](auto done) {
+             open_old_books({market(), Principal::the_operator(), 3'000})(done);
+           })
+        .value();
+  }
   ModelGateway::Entry& entry() { return gateway.ledger.at(at.payment); }
   MarketGauges& gauges() { return members[0]->node->gauges(); }
 
@@ -273,37 +284,67 @@ TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being
   }
 }
 
+// Its buyer has paid for a ticket and transferred it, below cluster version 13.
+struct TransferShop : Shop {
+  TransferShop() {
+    options.attaches = true;  // mail
+    open();
+    REQUIRE(pay("pm_visa"));
+    tell(Ticket::Reissue{{the_buyer, at.order}, {"friend"}, CodeId{listed.bytes()}});
+  }
+  void tell(const Ticket::Command& command) {
+    REQUIRE(await<Seen<Ticket>>([&](auto done) {
+      market().tickets.ask(listed, command, {deadline(), {}}, done);
+    }));
+  }
+  MailRequest only_mail_after_opening() {
+    older.reset();
+    REQUIRE(open_books() == 1);
+    const auto mail = await<Page<MailRow>>([&](auto done) {
+      market().outbox.mail_of(at.order, {10, {}}, done);
+    });
+    REQUIRE(mail.value().rows.size() == 1);
+    CHECK(mail->rows.front().state.request.to.text == "friend");
+    return mail->rows.front().state.request;
+  }
+
+  std::optional<BeforeUpgrade> older{std::in_place};
+};
+
 TEST_CASE("a holder is told once of a ticket that is voided before its order's books are opened") {
   for (const bool is_upgraded : {false, true}) {
     CAPTURE(is_upgraded);
-    std::optional<BeforeUpgrade> older{std::in_place};
-    Shop shop;
-    shop.options.attaches = true;  // mail
-    shop.open();
-    REQUIRE(shop.pay("pm_visa"));
-    const auto ask = [&](const Ticket::Command& command) {
-      REQUIRE(shop.await<Seen<Ticket>>([&](auto done) {
-        shop.market().tickets.ask(shop.listed, command, {shop.deadline(), {}}, done);
-      }));
-    };
-    ask(Ticket::Reissue{{the_buyer, shop.at.order}, {"friend"}, CodeId{shop.listed.bytes()}});
-    if (is_upgraded) older.reset();
-    ask(Ticket::Void{shop.at.order, shop.market().now()});
-    older.reset();
-
-    const auto opened = shop.await<std::size_t>([&](auto done) {
-      open_old_books({shop.market(), Principal::the_operator(), 3'000})(done);
-    });
-    CHECK(opened.value() == 1);
-    const auto mail = shop.await<Page<MailRow>>([&](auto done) {
-      shop.market().outbox.mail_of(shop.at.order, {10, {}}, done);
-    });
-    REQUIRE(mail.value().rows.size() == 1);
-    const MailRequest& request = mail->rows.front().state.request;
-    CHECK(request.kind == MailKind::ticket_voided);
-    CHECK(request.to.text == "friend");
-    CHECK(request.is_late.has_value() != is_upgraded);
+    TransferShop shop;
+    if (is_upgraded) shop.older.reset();
+    shop.tell(Ticket::Void{shop.at.order, shop.market().now()});
+    const MailRequest mail = shop.only_mail_after_opening();
+    CHECK(mail.kind == MailKind::ticket_voided);
+    CHECK(mail.is_late.has_value() != is_upgraded);
   }
+}
+
+TEST_CASE_FIXTURE(TransferShop,
+                  "the opening does not call a ticket void that it makes valid again") {
+  decide_dispute(Dispute::Status::lost);
+  decide_dispute(Dispute::Status::won);
+  CHECK(only_mail_after_opening().kind == MailKind::ticket_reinstated);
+}
+
+TEST_CASE("a late win goes to the buyer of an old resale whose reseller is owed the price") {
+  std::optional<BeforeUpgrade> older{std::in_place};
+  ResaleShop shop{/*has_payouts=*/true};
+  const PaymentLocation first = shop.at;
+  shop.at.order = shop.reserve().value().order;
+  REQUIRE(shop.pay("pm_visa"));
+  shop.decide_dispute(Dispute::Status::lost);
+  older.reset();
+  shop.open_books();
+  shop.decide_dispute(Dispute::Status::won);
+  CHECK(shop.order().amounts().owed == price);
+  CHECK_FALSE(shop.ticket(shop.listed).valid_code().has_value());
+  shop.at = first;
+  CHECK(shop.order().amounts().owed == price);
+  CHECK(shop.verify() == "");
 }
 
 TEST_CASE("of a refund and a resale that start together, exactly one goes ahead") {

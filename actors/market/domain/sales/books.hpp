@@ -32,7 +32,7 @@ struct PayoutHold {
 struct ResaleStanding {
   Money withheld = {};     // from the proceeds, to cover the earlier sale
   bool is_frozen = false;  // an earlier sale of the ticket is disputed
-  bool is_undone = false;  // the ticket went back to the reseller
+  bool is_undone = false;  // the reseller has the ticket again, or a claim to its price
   bool operator==(const ResaleStanding&) const = default;
 };
 
@@ -75,6 +75,9 @@ struct Books {
   AddedField<Money, 13> noted_other_refunds = {};
   AddedField<std::vector<Handback>, 13> handbacks = {};  // never an empty list
   AddedField<CounterSale, 13> counter = {};
+  // Tickets whose resale was refunded or charged back by the rules of release 0.3.0. They did not
+  // come back, so the buyer is owed their price. Never an empty list.
+  AddedField<std::vector<TicketId>, 13> forfeited = {};
   bool operator==(const Books&) const = default;
 };
 

@@ -97,8 +97,8 @@ bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,
   const Order::Payment* payment = earlier.captured_payment();
   if (payment && is_promised(*payment, ticket)) return true;
   const TicketReturn* returned = later.find_return(ticket);
-  return link.by_payout &&
-         ((returned && !returned->to_reseller) || shortfall_of_line(earlier, ticket) != Money{});
+  return link.by_payout && ((returned && !returned->to_reseller) || is_forfeited(later, ticket) ||
+                            shortfall_of_line(earlier, ticket) != Money{});
 }
 
 bool has_uncovered_resale(const Order::State& order) {
@@ -106,6 +106,15 @@ bool has_uncovered_resale(const Order::State& order) {
          std::any_of(order.resold.begin(), order.resold.end(), [&](const TicketResale& resale) {
            return resale.by_payout && shortfall_of_line(order, resale.ticket) != Money{};
          });
+}
+
+bool is_forfeiting_resale(const Order::State& order) {
+  if (!order.resale || !order.resale->by_payout || order.is_called_off) return false;
+  // The proceeds of a sound onward resale cover this one.
+  if (order.find_resale(order.ticket.id)) return is_forfeited(order, order.ticket.id);
+  const TicketReturn* returned = order.find_return(order.ticket.id);
+  return returned != nullptr && !returned->to_reseller && !returned->void_reason &&
+         proceeds_of(order) == Money{};
 }
 
 bool is_paid_again(const Order::State& order, const TicketId& ticket) {

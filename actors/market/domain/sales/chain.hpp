@@ -36,10 +36,12 @@ namespace usher {
                                              const TicketId& ticket_id,
                                              const Ticket::State& ticket);
 
-// These two find what release 0.3.0 got wrong, before books are opened.
+// These three find what release 0.3.0 got wrong, before books are opened.
 [[nodiscard]] bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,
                                     const Order::State& earlier, const Order::State& later);
 [[nodiscard]] bool has_uncovered_resale(const Order::State& order);
+// The order is a resale that leaves its reseller with neither the proceeds nor the ticket.
+[[nodiscard]] bool is_forfeiting_resale(const Order::State& order);
 
 // A chargeback took the ticket back, the shop has since won, and the buyer is owed nothing for it.
 [[nodiscard]] bool is_paid_again(const Order::State& order, const TicketId& ticket);

@@ -207,7 +207,8 @@ struct Order {
   struct OpenBooks {
     static constexpr std::uint16_t since = 13;
     UserId payee;
-    bool has_broken_chain = false;  // a resale of one of its tickets went wrong
+    bool has_broken_chain = false;            // a resale of one of its tickets went wrong
+    AddedField<TicketId, 13> forfeited = {};  // see Books
     bool operator==(const OpenBooks&) const = default;
   };
   // The next five come only from the allocator, with the tickets and their other orders locked.

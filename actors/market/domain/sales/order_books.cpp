@@ -282,13 +282,18 @@ Order::Decision decide_books(const Order::State& order, const Order::OpenBooks& 
   OrderChange change{order, {}, now};
   for (const Order::Payment& payment : order.payments) {
     change.turn_to(payment.id);
-    if (payment.books) {
-      book_rules::edit_books(change, [&](Books& books) { books.payee = open.payee; });
-    } else if (payment.has_charge()) {
-      const bool is_wrong = book_rules::has_gone_wrong(order, payment) ||
-                            (open.has_broken_chain && order.captured_payment() == &payment);
-      change.record<Order::BooksChanged>(Books{.payee = open.payee, .needs_review = is_wrong});
-    }
+    if (!payment.books && !payment.has_charge()) continue;
+    // An order with several tickets may have been opened through the resale of another one.
+    Books books = payment.books.value_or(Books{});
+    books.payee = open.payee;
+    const bool is_sale = order.captured_payment() == &payment;
+    if ((is_sale && open.has_broken_chain) ||
+        (!payment.books && book_rules::has_gone_wrong(order, payment)))
+      books.needs_review = true;
+    if (is_sale && open.forfeited && !is_forfeited(order, *open.forfeited))
+      (books.forfeited ? *books.forfeited : books.forfeited.emplace()).push_back(*open.forfeited);
+    if (!payment.books || books != *payment.books)
+      change.record<Order::BooksChanged>(std::move(books));
   }
   return change.finish();
 }

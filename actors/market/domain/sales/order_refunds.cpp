@@ -227,7 +227,8 @@ Order::Decision relist_tickets(OrderChange& change, const std::vector<TicketId>&
 Money resold_prices(const Order::State& order) {
   Money sum;
   for (const LineItem& item : order.items())
-    if (const TicketResale* resale = order.find_resale(item.ticket); resale && resale->by_payout)
+    if (const TicketResale* resale = order.find_resale(item.ticket);
+        resale && resale->by_payout && !is_forfeited(order, item.ticket))
       sum.minor += item.price.minor;
   return sum;
 }

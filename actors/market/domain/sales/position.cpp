@@ -61,7 +61,8 @@ ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
 }
 
 std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line) {
-  if (is_promised(payment, line.ticket)) return line.price.minor;
+  if (is_promised(payment, line.ticket) || is_forfeited(order, line.ticket))
+    return line.price.minor;
   if (const TicketResale* resale = order.find_resale(line.ticket))
     return resale->by_payout ? 0 : std::min(resale->price, line.price).minor;
   const TicketReturn* returned = order.find_return(line.ticket);
@@ -73,8 +74,7 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
   return is_passed_on(order, line.ticket) || has_bounced ? line.price.minor : 0;
 }
 
-// What Usher's own refunds have to add up to.
-std::int64_t promised_of(const Order::State& order, const Payment& payment) {
+std::int64_t granted_of(const Order::State& order, const Payment& payment) {
   if (!is_sale(payment) || order.is_called_off) return order.total().minor;
   if (payment.refunds.empty() && order.returns.empty() && order.resold.empty()) return 0;
   std::int64_t sum = 0;
@@ -82,6 +82,23 @@ std::int64_t promised_of(const Order::State& order, const Payment& payment) {
   for (const Refund& refund : payment.refunds)
     if (is_standing_request(refund) && refund.tickets.empty()) sum += refund.amount.minor;
   return sum;
+}
+
+// A chargeback or a refund at the gateway first counts for the forfeited tickets that Usher has not
+// refunded. The buyer had every reason to ask for that money.
+std::int64_t repaid_forfeits(const Order::State& order, const Payment& payment) {
+  if (!payment.books || !payment.books->forfeited || order.is_called_off) return 0;
+  std::int64_t prices = 0;
+  for (const LineItem& line : order.items())
+    if (is_forfeited(order, line.ticket)) prices += line.price.minor;
+  const Returns gone = returns_of(order, payment);
+  const std::int64_t unpaid = granted_of(order, payment) - gone.sent - gone.manual - gone.under_way;
+  return std::min(gone.unasked(), std::clamp<std::int64_t>(unpaid, 0, prices));
+}
+
+// What Usher's own refunds have to add up to.
+std::int64_t promised_of(const Order::State& order, const Payment& payment) {
+  return granted_of(order, payment) - repaid_forfeits(order, payment);
 }
 
 // Of Usher's own refunds. A buyer never gets back more than the payment by them.
@@ -233,6 +250,12 @@ bool is_passed_on(const Order::State& order, const TicketId& ticket) {
          (returned->relisted || position_rules::standing_of(order, *payment).is_undone);
 }
 
+bool is_forfeited(const Order::State& order, const TicketId& ticket) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && payment->books && payment->books->forfeited &&
+         std::ranges::count(*payment->books->forfeited, ticket) > 0;
+}
+
 bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::is_standing_request(refund) && refund.names(ticket);
@@ -345,10 +368,12 @@ std::vector<Money> shortfalls_of(const Order::State& order) {
   std::vector<Money> prices;
   std::int64_t whole = 0;
   for (const LineItem& line : order.items()) {
-    prices.push_back(is_promised(*payment, line.ticket) ? Money{} : line.price);
+    const bool is_owed = is_promised(*payment, line.ticket) || is_forfeited(order, line.ticket);
+    prices.push_back(is_owed ? Money{} : line.price);
     whole += prices.back().minor;
   }
-  return spread({std::min(unasked, whole)}, prices);
+  return spread({std::min(unasked - position_rules::repaid_forfeits(order, *payment), whole)},
+                prices);
 }
 
 std::vector<Money> kept_by_line(const Order::State& order) {

@@ -63,6 +63,7 @@ namespace usher {
 
 // What the chargebacks and the gateway's own refunds have taken from each line.
 [[nodiscard]] std::vector<Money> shortfalls_of(const Order::State& order);
+[[nodiscard]] bool is_forfeited(const Order::State& order, const TicketId& ticket);  // see Books
 // What a resale leaves for its reseller before anything is withheld.
 [[nodiscard]] Money proceeds_of(const Order::State& order);
 // Whether this sale of the ticket, or an earlier one, is disputed.

@@ -92,7 +92,6 @@ void ClearingBatch::include_other_orders() {
 
 void ClearingBatch::clear_and_commit() {
   now_ = runtime_.clock.now_ms();
-  stage_missed_notices();
   for (Request& request : requests_) {
     if (request.answer || !request.ask.done) continue;
     const OrderId& id = *order_in(request.ask.command);
@@ -113,6 +112,7 @@ void ClearingBatch::clear_and_commit() {
       return Seen<Allocator>{cleared.version, std::move(answer)};
     }));
   }
+  stage_missed_notices();
   transaction_.commit(std::exchange(done_, {}));
 }
 
@@ -154,13 +154,29 @@ void ClearingBatch::catch_up(const OrderId& id, const TicketId& ticket_id) {
   const TicketState sold = ticket(ticket_id);
   for (const Ticket::Resold& link : sold->resales)
     stage(link.from, Order::NoteResale{ticket_id, link.to, link.price, link.by_payout, link.at});
-  for (const Ticket::Resold& link : sold->resales) {
-    if (has_books(*order(link.from)) && has_books(*order(link.to))) continue;
-    const bool is_broken = is_broken_resale(ticket_id, link, *order(link.from), *order(link.to));
-    for (const OrderId& each : {link.from, link.to}) {
+  open_resales(ticket_id, *sold);
+}
+
+void ClearingBatch::open_resales(const TicketId& id, const Ticket::State& sold) {
+  std::set<OrderId> unopened;
+  for (const Ticket::Resold& link : sold.resales)
+    for (const OrderId& each : {link.from, link.to})
+      if (const auto* paid = order(each)->captured_payment(); paid && !paid->books)
+        unopened.insert(each);
+  // From the last one, because a reseller's claim takes the proceeds of the reseller before.
+  for (auto link = sold.resales.rbegin(); link != sold.resales.rend(); ++link) {
+    // By today's rules too, a reseller bears the loss of a used ticket until its scan is undone.
+    const bool is_used = sold.admission && sold.sale()->order == link->to;
+    const bool forfeits =
+        !is_used && is_forfeiting_resale(*order(link->to)) && !is_forfeited(*order(link->from), id);
+    if (!forfeits && !unopened.contains(link->from) && !unopened.contains(link->to)) continue;
+    const bool is_broken = is_broken_resale(id, *link, *order(link->from), *order(link->to));
+    for (const OrderId& each : {link->from, link->to}) {
       const UserId* payee = order(each)->payee();
-      const bool has_broken_chain = is_broken || has_uncovered_resale(*order(each));
-      stage(each, Order::OpenBooks{payee ? *payee : sold->listing.owner, has_broken_chain});
+      Order::OpenBooks open{payee ? *payee : sold.listing.owner,
+                            is_broken || has_uncovered_resale(*order(each))};
+      if (forfeits && each == link->from) open.forfeited = id;
+      stage(each, open);
     }
   }
 }
@@ -265,7 +281,8 @@ void ClearingBatch::pass_on_proceeds(const TicketId& id) {
   for (const Ticket::Resold& link : links)
     if (link.by_payout)
       stage(link.to, Order::NoteStanding{{cover_between(id, *order(link.from), *order(link.to)),
-                                          freezes_resales(*order(link.from))}});
+                                          freezes_resales(*order(link.from)),
+                                          is_forfeited(*order(link.from), id)}});
 }
 
 void ClearingBatch::restrict(const TicketId& id) {

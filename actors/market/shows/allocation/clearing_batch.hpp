@@ -57,6 +57,7 @@ class ClearingBatch {
 
   [[nodiscard]] Answered<void> clear(const OrderId& id, const Order::RequestRefund* refund);
   void catch_up(const OrderId& id, const TicketId& ticket);
+  void open_resales(const TicketId& id, const Ticket::State& sold);
   void open_books(const OrderId& id);
   [[nodiscard]] Answered<void> assign(const Allocator::Assign& wanted);
   [[nodiscard]] Answered<void> relist(const OrderId& id, Order::RequestRefund request);

@@ -148,8 +148,14 @@ void ClearingBatch::include_missed_notices() {
 }
 
 void ClearingBatch::stage_missed_notices() {
-  for (const auto& [id, queue] : missed_.mail)
-    static_cast<void>(transaction_.stage<Mail>(id, queue, now_));
+  for (const auto& [id, queue] : missed_.mail) {
+    // This clearing may have made the ticket valid again, after a win on appeal.
+    const TicketId about = TicketId::parse(queue.request.about).value();
+    const bool is_valid = tickets_.contains(about) && ticket(about)->valid_code() &&
+                          ticket(about)->sale()->order == queue.order;
+    if (queue.request.kind != MailKind::ticket_voided || !is_valid)
+      static_cast<void>(transaction_.stage<Mail>(id, queue, now_));
+  }
   if (missed_.edits) static_cast<void>(transaction_.stage<Show>(clearer_, *missed_.edits, now_));
 }
 

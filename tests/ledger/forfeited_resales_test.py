@@ -1,0 +1,48 @@
+"""Below version 13, a resale's money goes back without its ticket. The opening owes its price."""
+import unittest
+
+from pinned_shop import PinnedShop
+
+
+class SeveralTickets(PinnedShop):
+    def test_only_the_unused_tickets_of_failed_resales_are_owed(self):
+        *offered, kept = self.book(self.ann, 5)
+        sound, refunded, relisted, used = (self.resell(each, self.ann, self.ben, 60)
+                                           for each in offered)
+        self.assertEqual(self.seller.scan(used), "201")
+        for ticket in (refunded, relisted, used):
+            self.operator.does("POST", f"orders/{ticket['orderId']}/refunds",
+                               relist=ticket is relisted)
+        self.upgrade()
+        self.assertEqual(self.debts(kept, "owed", "needsReview"), [[200, True]])
+        self.assertEqual(self.ann.refunded(kept), 0)
+
+        self.operator.does("POST", f"admin/shows/{self.show}/instructions",
+                           instruction="accept", reason="reviewed")
+        self.assert_results(ann=-243, ben=-60, seller=285, shop=18)
+        self.assertEqual(self.ann.pass_of(kept)["status"], "valid")
+        self.assert_holder(sound, self.ben)
+
+        self.seller.refund(kept)
+        self.assert_results(ann=-143, ben=-60, seller=190, shop=13)
+        self.seller.does("DELETE", f"check-ins/{used['id']}")
+        self.assertEqual(self.debts(kept, "owed", "needsReview"), [[100, True]])
+
+
+class Chain(PinnedShop):
+    def test_a_chargeback_of_the_last_resale_leaves_no_reseller_out_of_pocket(self):
+        first = self.buy_listing(self.ann)
+        second = self.resell(first, self.ann, self.ben, 60)
+        third = self.resell(second, self.ben, self.person(), 80, "laterDispute")
+        self.charge_back(third)
+        self.upgrade()
+        for ticket, owed in ((first, 100), (second, 60), (third, 0)):
+            self.assertEqual(self.debts(ticket, "owed", "needsReview"), [[owed, True]])
+            self.instruct(ticket, "accept")
+        self.assert_results(0, 0, 0, 0)
+        for reseller in (self.ann, self.ben):
+            self.assertIn("is owed its price", self.only_mail(reseller, "Resale undone").text)
+
+
+if __name__ == "__main__":
+    unittest.main()
