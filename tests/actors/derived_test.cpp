@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <atomic>
 #include <future>
+#include <thread>
 #include <tuple>
 #include <vector>
 
@@ -271,13 +272,42 @@ TEST_CASE("given a node that has only the first parts of copies") {
   }
 }
 
+std::optional<TimeMs> restored_at(TestNode& node) {
+  std::promise<Answered<Seen<Treasury>>> read;
+  node.market().ledger.treasury(node.market().now() + quarter_hour_ms,
+                                [&](auto answer) { read.set_value(std::move(answer)); });
+  return read.get_future().get().value().state->restored_at;
+}
+
+TEST_CASE("restores of one backup write the same records, and are dated at the node's start") {
+  const auto backup = std::make_shared<MemoryDisk>();
+  {
+    TestNode node{{}, backup};
+    REQUIRE_FALSE(restored_at(node).has_value());
+  }
+  const auto restore = [](const std::shared_ptr<MemoryDisk>& disk) {
+    MemoryStore store{disk};
+    REQUIRE(begin_restored_shop(store).has_value());
+    const auto journal = *open_journal_of<TicketShop>(store);
+    const ShardNumber shard = ShardMap{journal->shard_count()}.shard_of(slot_of(the_treasury));
+    return journal->read_bytes(shard, 0, journal->shard_end(shard), 1 << 20).value();
+  };
+  const auto first = restore(backup->copy());
+  std::this_thread::sleep_for(std::chrono::milliseconds{2});  // so that the wall clock differs
+  CHECK((restore(backup) == first));
+
+  const TimeMs before_start = WallClock{}.now_ms();
+  TestNode node{{}, backup};
+  const TimeMs after_start = node.market().now();
+  node.clock().advance_ms(quarter_hour_ms);
+  CHECK(restored_at(node).value() >= before_start);
+  CHECK(restored_at(node).value() <= after_start);
+}
+
 TEST_CASE("a restored shop waits for a reconciliation, and resharding does not change that") {
   const auto waits = [](const std::shared_ptr<MemoryDisk>& disk) {
     TestNode node{{}, disk};
-    std::promise<Answered<Seen<Treasury>>> read;
-    node.market().ledger.treasury(node.market().now() + quarter_hour_ms,
-                                  [&](auto answer) { read.set_value(std::move(answer)); });
-    return read.get_future().get().value().state->restored_at.has_value();
+    return restored_at(node).has_value();
   };
   const auto disk = std::make_shared<MemoryDisk>();
   SUBCASE("with a treasury") { CHECK_FALSE(waits(disk)); }

@@ -199,7 +199,10 @@ void run(RemoteQueries& queries, const Readers& node, Query query, Callback<T> d
 }  // namespace ledger_query
 
 LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, PaymentGateway& gateway)
-    : queries_(queries), gateway_(gateway), readers_(new Readers{queries.runtime(), totals}) {
+    : queries_(queries),
+      gateway_(gateway),
+      readers_(new Readers{queries.runtime(), totals}),
+      started_at_(queries.runtime().clock.now_ms()) {
   using namespace ledger_query;
   define_lists<Months, UnpaidPayees, UnopenedOrders, OrdersIn, OpenSteps, ShowOrders, Lines>(
       queries, *readers_);
@@ -288,13 +291,16 @@ void LedgerService::ask_payee(UserId payee, Seller::Command command, AskOptions 
 void LedgerService::treasury(TimeMs deadline, Callback<Seen<Treasury>> done) const {
   if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
   const auto open = [this, deadline, done](const Answered<Seen<Treasury>>& known) {
+    if (known && known->state->restored_at == Treasury::undated)
+      return ask_treasury(Treasury::Open{true, started_at_}, {deadline, std::nullopt}, done);
     if (known || !is(known.error(), Rejection::not_found)) return done(known);
     const Runtime& runtime = queries_.runtime();
     Epoch newest = runtime.replicator->newest_epoch();  // a follower has no open shard
     for (ShardNumber shard = 0; shard < shard_count(); ++shard)
       newest = std::max(newest, runtime.epochs[shard].load());
     if (newest == 0) return done(failed_with(Failure::unavailable));  // it has no replica yet
-    ask_treasury(Treasury::Open{newest >= epochs_after_loss}, {deadline, std::nullopt}, done);
+    ask_treasury(Treasury::Open{newest >= epochs_after_loss, started_at_}, {deadline, std::nullopt},
+                 done);
   };
   queries_.door().get<Treasury>(the_treasury, deadline, open);
 }

@@ -57,6 +57,7 @@ class LedgerService {
   RemoteQueries& queries_;
   PaymentGateway& gateway_;
   std::shared_ptr<const Readers> readers_;
+  const TimeMs started_at_;
 };
 
 }  // namespace usher

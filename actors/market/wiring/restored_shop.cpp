@@ -13,7 +13,6 @@
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
-#include "base/clock.hpp"
 #include "persistence/journal/after_restore.hpp"
 
 namespace usher {
@@ -44,8 +43,7 @@ ShardNumber treasury_shard(const Journal& journal) {
 
 // A shop without a treasury may be of a release that has none. LedgerService marks it later, and
 // knows from the epochs that it has to.
-tl::expected<void, std::string> mark_treasury(Journal& journal, TimeMs now,
-                                              std::vector<Append>& appends) {
+tl::expected<void, std::string> mark_treasury(Journal& journal, std::vector<Append>& appends) {
   const ShardNumber shard = treasury_shard(journal);
   const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
@@ -53,12 +51,8 @@ tl::expected<void, std::string> mark_treasury(Journal& journal, TimeMs now,
     if (begin_after_restore(journal, epochs_after_loss)) return {};
     return tl::unexpected<std::string>("a write failed");
   }
-  // An offline write does not advance the journal's time, so this tells a repeated call from the
-  // restore of a shop that has run since its last one.
-  const TimeMs written_at = journal.newest_stamp() / 1'000;
-  if (treasury->state->restored_at > written_at) return {};
-  constexpr DurationMs margin_ms = 2;
-  const Treasury::Event event = Treasury::RestoreChanged{std::max(now, written_at + margin_ms)};
+  if (treasury->state->restored_at == Treasury::undated) return {};
+  const Treasury::Event event = Treasury::RestoreChanged{Treasury::undated};
   Append& append = appends.emplace_back();
   append.shard = shard;
   append.epoch = journal.log_end(shard).term;
@@ -85,8 +79,7 @@ Position within(Position position, const Journal& journal) {
 
 namespace {
 
-tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation,
-                                                  TimeMs now) {
+tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation) {
   const auto halves = note_half_copies(store);
   if (!halves) return tl::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
@@ -102,7 +95,7 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
   WriteBatch batch;
   std::vector<Append> appends;
   if (needs_reconciliation)
-    if (auto marked = mark_treasury(journal, now, appends); !marked) return marked;
+    if (auto marked = mark_treasury(journal, appends); !marked) return marked;
   for (const SubscriptionRow& row : *subscriptions) {
     if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
     const auto last = read_position(journal, row.id);
@@ -121,11 +114,7 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
 }  // namespace
 
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
-  return begin_restored_shop_at(store, WallClock{}.now_ms());
-}
-
-tl::expected<void, std::string> begin_restored_shop_at(Store& store, TimeMs now) {
-  return begin_new_history(store, /*needs_reconciliation=*/true, now);
+  return begin_new_history(store, /*needs_reconciliation=*/true);
 }
 
 tl::expected<void, std::string> check_point_in_time(Store& store) {
@@ -150,8 +139,8 @@ tl::expected<void, std::string> begin_resharded_shop(const Journal& from, Store&
   const ShardNumber shard = treasury_shard(from);
   const auto treasury = stored_aggregate<Treasury>(from, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
-  return begin_new_history(store, !treasury->state && from.log_end(shard).term >= epochs_after_loss,
-                           WallClock{}.now_ms());
+  return begin_new_history(store,
+                           !treasury->state && from.log_end(shard).term >= epochs_after_loss);
 }
 
 }  // namespace usher

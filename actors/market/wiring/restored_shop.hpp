@@ -18,9 +18,9 @@ namespace usher {
 
 // begin_after_restore() of any store (persistence/journal/after_restore.hpp); and no subscription
 // passes over what happens from now on, or has a dead letter that is lost. Refunds and payouts
-// wait for a reconciliation. Changes nothing when it is called again.
+// wait for a reconciliation. Changes nothing when it is called again. It reads no clock, because
+// all nodes that restore one backup must get the same records.
 [[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
-[[nodiscard]] tl::expected<void, std::string> begin_restored_shop_at(Store& store, TimeMs now);
 // The same for a copy of `from` in other shards. It has lost nothing, so it waits for a
 // reconciliation only if `from` did.
 [[nodiscard]] tl::expected<void, std::string> begin_resharded_shop(const Journal& from,

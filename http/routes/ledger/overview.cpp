@@ -32,8 +32,8 @@ Task<bool> visit_money_list(Invocation call, MoneyList list,
 Task<LedgerOverview> read_overview(Invocation call, bool was_restored) {
   const LedgerService& ledger = call.market.ledger;
   LedgerOverview overview{books_of(ledger.gateway().mode())};
-  // This comes first, because a backup without a treasury gets the time of its restore from this
-  // call. The sandbox keeps no records, so it is never reconciled.
+  // This comes first, because it records the time of the restore. The sandbox keeps no records, so
+  // it is never reconciled.
   if (was_restored && overview.mode != PaymentMode::sandbox) {
     const auto treasury = co_await task_of(ledger, &LedgerService::treasury, call.deadline());
     if (!treasury) co_return tl::unexpected{treasury.error()};

@@ -26,7 +26,7 @@ std::shared_ptr<MemoryDisk> restore_until(const MovingCluster& cluster, TimeMs u
   const auto restored =
       collect_shards(store, sources, *cluster.at(nodes.front()).journal, derive_shop_records, [] {
         return std::string{};
-      }).and_then([&] { return begin_restored_shop_at(store, cluster.now()); });
+      }).and_then([&] { return begin_restored_shop(store); });
   INVARIANT(restored.has_value());
   return disk;
 }

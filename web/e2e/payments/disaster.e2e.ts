@@ -38,6 +38,8 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
   const shop = await openShop({ nodes: 3, secrets, settings: { ...payoutSettings('held'), 'archive.url': url, 'cluster.election': '1s', 'cluster.leader_wait': '10s' } });
   const { ledger } = shop.stripe;
   const { seller } = await onboardedSeller(shop);
+  // A restore writes a record only in a shop that has reconciled, and each node must get the same one.
+  expect((await shop.reconcile()).exitCode).toBe(0);
   const [capacity, buyers] = [400, await Promise.all(Array.from({ length: 4 }, () => shop.person()))];
   const show = await seller.ok('POST', '/api/shows', { title: 'Gala', venue: 'Hall', startsAt: '2047-06-14T19:30', timeZone: 'UTC', categories: [{ name: 'Floor', price: 20, capacity }] });
   await seller.ok('POST', `/api/shows/${show.id}/publish`);

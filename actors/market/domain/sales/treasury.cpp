@@ -34,7 +34,10 @@ std::optional<Treasury::Event> change_costs(const Treasury::State& state,
 Treasury::Decision Treasury::decide(const State* state, const Command& command, TimeMs now) {
   std::optional<Event> event;
   if (const auto* open = std::get_if<Open>(&command)) {
-    if (!state) event = RestoreChanged{open->is_restored ? std::optional{now} : std::nullopt};
+    if (state ? state->restored_at == undated : open->is_restored)
+      event = RestoreChanged{open->started_at.value_or(now)};
+    else if (!state)
+      event = RestoreChanged{};
   } else if (!state) {
     return reject(Rejection::not_found);
   } else if (const auto* record = std::get_if<RecordCosts>(&command)) {

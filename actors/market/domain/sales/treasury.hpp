@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/market/domain/sales/ledger.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -20,6 +21,9 @@ struct Treasury {
   using Key = TreasuryId;
 
   static constexpr std::size_t days_max = 400;  // the costs of earlier days can no longer change
+  // What an offline restore records as its time. The nodes of a cluster are restored one by one and
+  // must get the same records, so Open sets the real time later.
+  static constexpr TimeMs undated = 0;
 
   struct DayCosts {
     PaymentMode mode = PaymentMode::live;
@@ -28,9 +32,11 @@ struct Treasury {
     bool operator==(const DayCosts&) const = default;
   };
 
-  struct Open {  // changes nothing if it exists
+  struct Open {  // changes nothing if it exists, unless its restore is undated
     static constexpr std::uint16_t since = 13;
     bool is_restored = false;
+    AddedField<TimeMs, 13> started_at =
+        {};  // of the node, which is before the restored shop's first sale
     bool operator==(const Open&) const = default;
   };
   struct FinishRestore {  // reconciliation has caught up with the gateway
