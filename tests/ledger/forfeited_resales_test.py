@@ -22,11 +22,20 @@ class SeveralTickets(PinnedShop):
         self.assert_results(ann=-243, ben=-60, seller=285, shop=18)
         self.assertEqual(self.ann.pass_of(kept)["status"], "valid")
         self.assert_holder(sound, self.ben)
+        self.assertIn("1 of the 3 tickets stays valid", self.only_mail(self.ann, "Refund").text)
+        free = self.available(self.show)
+        self.operator.does("POST", f"orders/{refunded['orderId']}/relist")
+        self.settles_at(lambda: self.available(self.show), free + 1)
 
         self.seller.refund(kept)
         self.assert_results(ann=-143, ben=-60, seller=190, shop=13)
         self.seller.does("DELETE", f"check-ins/{used['id']}")
         self.assertEqual(self.debts(kept, "owed", "needsReview"), [[100, True]])
+
+        self.instruct(kept, "accept")
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
+        self.assertEqual(len(self.mails(self.ann, "Resale undone")), len(offered))
 
 
 class Chain(PinnedShop):

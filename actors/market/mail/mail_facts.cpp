@@ -6,6 +6,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/gifts.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -69,6 +70,7 @@ OrderNow order_now(const Order::State& order) {
   });
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
+      if (is_forfeited(order, item.ticket)) ++now.places;
       if (order.find_resale(item.ticket)) continue;
       ++now.places;
       if (!order.find_return(item.ticket)) ++now.valid;

@@ -263,7 +263,8 @@ class Letter {
                 ? line("The show is cancelled, and its tickets are no longer valid.")
                 : "") +
            line(
-               "You do not get the ticket back. Unless it was used, whoever paid for it is owed "
+               "You do not get the ticket back. Unless it was used or already refunded, whoever "
+               "paid for it is owed "
                "its price. Contact the shop if that refund does not arrive.");
   }
 

@@ -143,7 +143,8 @@ void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Ord
   const std::string show = order.show->id.hex();
   if (keeps_a_ticket(before) || has_cash_to_collect(order))
     mail.add({MailKind::show_cancelled, order.buyer, show, order.ticket.title});
-  const bool was_undone = !before.returns.empty() && before.returns.front().to_reseller;
+  const bool was_undone = (!before.returns.empty() && before.returns.front().to_reseller) ||
+                          is_forfeiting_resale(before);
   const Order::Payment* paid = before.captured_payment();
   if (order.resale && order.resale->by_payout && paid && paid->books && !was_undone)
     mail.add({MailKind::resale_cancelled, order.resale->reseller, show, order.ticket.title,

@@ -137,8 +137,10 @@ bool is_relistable(const OrderId& id, const Order::State& order, const TicketId&
   if (!returned || !sale || sale->order != id || (returned->relisted && !sale->voided))
     return false;
   if (ticket.void_sales && ticket.void_sales->size() >= Ticket::void_sales_max) return false;
-  return !(order.resale && order.resale->by_payout) && !order.is_called_off && !ticket.withdrawn &&
-         !ticket.admission && !ticket.is_being_resold() && !is_paid_again(order, ticket_id);
+  const bool is_resellers =
+      order.resale && order.resale->by_payout && !is_passed_on(order, ticket_id);
+  return !is_resellers && !order.is_called_off && !ticket.withdrawn && !ticket.admission &&
+         !ticket.is_being_resold() && !is_paid_again(order, ticket_id);
 }
 
 }  // namespace usher

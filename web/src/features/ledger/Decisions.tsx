@@ -39,7 +39,7 @@ const decisions = {
     submit: 'End the review',
     one: (): string => 'End the review of this order?',
     all: 'End the review of all orders of this show?',
-    consequence: `From then on the usual rules apply, so refunds may be sent and payouts made or taken back. If a reseller has neither the ticket nor the money, also refund their own order. ${final}`,
+    consequence: `From then on the usual rules apply, so refunds may be sent and payouts made or taken back. What the order owes is refunded without a further step. ${final}`,
     yes: 'Yes, end it',
     done: (count: number): string => `The review has ended for ${orders(count)}.`,
   },
