@@ -455,11 +455,13 @@ MailText Letter::text() const {
     case MailKind::payment_returned:
       return {
           say("Payment returned: {title}"),
-          line("The shop had a technical fault and lost your order for \"{name}\". Its tickets are "
+          line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "
+               "tickets are "
                "not valid, also if you have passed them on.\n{amount} will be refunded to the card "
                "that you paid with. With any earlier refunds, that is all that you paid. If you "
                "have disputed the payment, your bank decides first. If it returns only a part, "
-               "contact the shop for the rest.\nThis is on sale now:") +
+               "contact the shop for the rest.\nThis is on sale now:",
+               request_.about) +
               url("/")};
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),

@@ -35,8 +35,8 @@ struct Treasury {
   struct Open {  // changes nothing if it exists, unless its restore is undated
     static constexpr std::uint16_t since = 13;
     bool is_restored = false;
-    AddedField<TimeMs, 13> started_at =
-        {};  // of the node, which is before the restored shop's first sale
+    // When the node started, which is before the restored shop's first sale.
+    AddedField<TimeMs, 13> started_at = {};
     bool operator==(const Open&) const = default;
   };
   struct FinishRestore {  // reconciliation has caught up with the gateway
