@@ -3,106 +3,15 @@
 
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
-#include "tests/domain/order_examples.hpp"
+#include "tests/domain/booked_sale.hpp"
 #include "tests/support/dice.hpp"
 
 namespace order_books_test {
 
 using namespace usher;
 using namespace usher::test;
-using enum LedgerAccount;
-using Endpoint = GatewayEndpoint;
-using Calls = std::vector<Order::GatewayCall>;
-
-constexpr DurationMs delay_ms = 1'000'000;
-constexpr DurationMs hour_ms = 3'600'000;
-enum class Payouts { none, direct, held, of_earlier_release };
-
-TicketId seat(std::uint64_t number) { return TicketId::mint(1'000'000, slot, number); }
-
-// A paid order with a fee of 5%, and the sum of all entries that its events carried.
-struct Sale {
-  explicit Sale(Payouts payouts, const std::vector<std::int64_t>& prices = {10'000},
-                bool is_resale = false) {
-    OrderedShow show{{}, UserId{"seller"}};
-    for (const std::int64_t each : prices) show.seats.push_back({seat(show.seats.size()), {each}});
-    Order::Placed first{{seat(0), "Gala", {prices[0]}, 1}, bob, placed_at, deadline, show};
-    if (is_resale) first.resale = OrderedResale{show.seller, UserId{"reseller"}, true};
-    order = Order::evolve(nullptr, first);
-    Order::StartPayment start{payment(1), bob, "pm", {PaymentMode::live, true}};
-    if (payouts != Payouts::none) start.terms.fee = platform_fee(order.total(), 500, 1);
-    if (payouts == Payouts::direct || payouts == Payouts::of_earlier_release)
-      start.terms.destination = "acct";
-    if (payouts != Payouts::of_earlier_release) start.books = Books{*order.payee()};
-    if (payouts == Payouts::held) start.books->hold = PayoutHold{delay_ms};
-    run(start);
-    run(Order::SettlePayment{payment(1), Order::Captured{"ch"}});
-  }
-
-  Calls run(const Order::Command& command) {
-    const auto decided = Order::decide(&order, command, now);
-    REQUIRE(decided.has_value());
-    for (const Order::Event& event : decided->events) {
-      order = Order::evolve(&order, event);
-      const Entry* entry = Order::entry_in(event);
-      if (!entry) continue;
-      CHECK(is_balanced(entry->postings));
-      posted.add(entry->postings);
-      tickets += entry->source.value().tickets;
-    }
-    Calls calls;
-    for (const auto& effect : decided->effects)
-      if (const auto* call = std::get_if<Order::GatewayCall>(&effect)) calls.push_back(*call);
-    // The order reads the refunds before it repeats one. The gateway has only `unknown` ones.
-    if (calls.size() != 1 || calls[0].endpoint != Endpoint::list_refunds ||
-        paid().refunds.end() !=
-            std::find_if(paid().refunds.begin(), paid().refunds.end(),
-                         [](const Refund& each) { return each.status == Refund::Status::pending; }))
-      return calls;
-    return run(Order::Observe{calls[0].payment.id, Endpoint::list_refunds, RefundsReport{unknown}});
-  }
-  [[nodiscard]] const Order::Payment& paid() const { return order.payments.at(0); }
-  [[nodiscard]] const Refund& last() const { return paid().refunds.back(); }
-  // What the account holds for its party.
-  [[nodiscard]] std::int64_t credit(LedgerAccount account) const { return -posted[account]; }
-
-  Order::RequestRefund request(std::vector<TicketId> named = {}, bool by_operator = false) {
-    Order::RequestRefund made{RefundId::mint(0, slot, ++requests), by_operator, std::move(named)};
-    made.is_cleared = true;
-    return made;
-  }
-  Calls refund_is(Refund::Status status) {
-    const RefundReport report{"re_" + last().id.hex(), last().id, status, last().amount};
-    return run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
-  }
-  Calls gateway_refuses(Endpoint endpoint = Endpoint::create_refund) {
-    return run(Order::Observe{payment(1), endpoint, RefusalReport{"balance_insufficient"},
-                              paid().refunds.empty() ? RefundId{} : last().id});
-  }
-  Calls dispute_is(Dispute::Status status, std::int64_t amount) {
-    return run(Order::Observe{payment(1), Endpoint::list_disputes,
-                              DisputesReport{{{"dp", status, {amount}}}}});
-  }
-  Calls remind(DurationMs later_ms) {
-    now += later_ms;
-    return run(Order::Remind{ReminderName::refund});
-  }
-  void release() {
-    now = order.release_at().value();
-    run(Order::FinishClearing{});
-  }
-
-  Order::State order;
-  TimeMs now = paid_at;
-  Balances posted;
-  std::int64_t tickets = 0;
-  std::uint64_t requests = 0;
-  std::vector<RefundReport> unknown;
-};
-
-bool is_only(const Calls& calls, Endpoint endpoint, std::int64_t amount) {
-  return calls.size() == 1 && calls[0].endpoint == endpoint && calls[0].amount.minor == amount;
-}
+using namespace usher::test::booked_sale;
+using booked_sale::Payouts;  // not usher::Payouts
 
 TEST_CASE("a sale is posted to whoever has its money") {
   CHECK(Sale{Payouts::none}.posted.postings() ==
@@ -682,59 +591,6 @@ TEST_CASE("a reseller's refund that is sent again names its ticket, for a restor
   CHECK(again.attempt.has_value());
   CHECK(again.tickets == std::vector{seat(0)});
   CHECK(again.relist);
-}
-
-TEST_CASE("opening the books of an earlier release posts what has moved") {
-  Sale sale{Payouts::of_earlier_release, {6'000, 4'000}};
-  sale.run(sale.request({seat(1)}));
-  sale.refund_is(Refund::Status::succeeded);
-  CHECK(sale.posted == Balances{});
-  SUBCASE("and goes on as usual") {
-    sale.run(Order::OpenBooks{UserId{"seller"}});
-    CHECK(sale.posted.postings() == std::vector<Posting>{{charges, {10'000}},
-                                                         {refunds, {-4'000}},
-                                                         {transfers, {-5'700}},
-                                                         {commission, {-300}}});
-    CHECK(sale.tickets == 1);
-    CHECK_FALSE(sale.paid().books->needs_review);
-  }
-  SUBCASE("and moves no money for an order that had gone wrong") {
-    sale.refund_is(Refund::Status::failed);
-    sale.run(Order::OpenBooks{UserId{"seller"}});
-    CHECK(sale.credit(owed) == 4'000);
-    CHECK(sale.remind(100 * hour_ms).empty());
-    CHECK(is_only(sale.run(Order::Instruct{Order::Instruction::accept}), Endpoint::create_refund,
-                  4'000));
-  }
-}
-
-TEST_CASE("a chargeback counts towards the price of a forfeited ticket, until it is reversed") {
-  for (const std::int64_t amount : {3'000, 10'000}) {
-    Sale sale{Payouts::of_earlier_release, {10'000, 10'000}};
-    sale.run(Order::NoteResale{seat(0), OrderId::mint(1'000, 0, 9), {6'000}, true, 1});
-    sale.run(Order::OpenBooks{UserId{"seller"}, /*has_broken_chain=*/true, seat(0)});
-    CHECK(sale.credit(owed) == 10'000);
-    CHECK(sale.remind(100 * hour_ms).empty());
-    sale.dispute_is(Dispute::Status::lost, amount);
-    CHECK(sale.credit(owed) == 10'000 - amount);
-    CHECK(sale.order.returns.empty());
-    CHECK(shortfalls_of(sale.order) == std::vector<Money>(2));
-    sale.dispute_is(Dispute::Status::won, amount);
-    CHECK(sale.credit(owed) == 10'000);
-  }
-}
-
-TEST_CASE("a ticket that an earlier release both refunded and resold needs a review") {
-  for (const bool by_payout : {false, true})
-    for (const std::uint64_t refunded : {0U, 1U}) {
-      Sale first{Payouts::of_earlier_release, {10'000, 10'000}};
-      const Sale second{Payouts::of_earlier_release, {6'000}};
-      first.run(first.request({seat(refunded)}));
-      first.refund_is(Refund::Status::succeeded);
-      const Ticket::Resold link{{}, OrderId::mint(1'000, 0, 9), {10'000}, {6'000}, by_payout, 1};
-      first.run(Order::NoteResale{seat(0), link.to, link.price, by_payout, link.at});
-      CHECK(is_broken_resale(seat(0), link, first.order, second.order) == (refunded == 0));
-    }
 }
 
 TEST_CASE("a payment that a restore lost completes its order, or else is refunded") {

@@ -60,7 +60,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     expect(await disputed.sale()).toMatchObject({ items: [{ status: 'void' }] });
     await expect.poll(() => [lost, paidTwice].map(({ id }) => ledger.spentOn(id))).toEqual([0, 10000]);
     const { currentUser } = await second.caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser');
-    expect((await inbox.take(currentUser.email ?? '', /Payment returned: Gala/)).text).toContain('100');
+    expect((await inbox.take(currentUser.email ?? '', /Payment returned: Gala/)).text).toContain('100.00');
     await inbox.take(currentUser.email ?? '', /^Refund/);
     if (mode === 'held') expect(await afterPayouts()).toEqual([-10000, -20000, 9500, 20500]);
     await release();
@@ -297,7 +297,7 @@ test('real money is refunded only once the original shop is said to be stopped, 
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
   await expect.poll(async () => [await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
-  expect((await inbox.take(currentUser.email ?? '', /Payment returned: Concert/)).text).toContain('20');
+  expect((await inbox.take(currentUser.email ?? '', /Payment returned: Concert/)).text).toMatch(/your order [0-9a-f]{24} for[^]*20\.00/);
 });
 
 test('the refund of a lost payment is owed and tried again like any other, and waits for a dispute', async () => {

@@ -8,12 +8,10 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/core/rows.hpp"
+#include "actors/market/core/staged_mail.hpp"
 #include "actors/market/domain/sales/chain.hpp"
-#include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/market/shows/allocation/clearing_batch.hpp"
 #include "actors/market/shows/show_hosting.hpp"
-#include "actors/runtime/projections/page_of_rows.hpp"
 #include "actors/runtime/shard_map.hpp"
 
 namespace usher {
@@ -76,18 +74,12 @@ Answered<std::vector<MailRequest>> read_missed_mail(const Journal& journal, cons
   if (missed.empty()) return missed;
 
   // A ticket that changed between the upgrade and the opening has queued its own mail.
-  const ShardSet shards{ShardMap{journal.shard_count()}.shard_of(id.slot())};
-  RowQuery query{static_cast<std::uint8_t>(View::mail_by_order), raw_key(id), {}};
-  query.shards = &shards;
-  const auto leave_out = [&](const Row&, const RowState<Mail>& queued) {
-    const MailRequest& known = queued.state.request;
+  const auto queued = read_mail_of(journal, id);
+  if (!queued) return tl::unexpected{queued.error()};
+  for (const MailRequest& known : *queued)
     std::erase_if(missed, [&](const MailRequest& each) {
       return each.kind == known.kind && each.about == known.about;
     });
-  };
-  const auto is_full = [] { return false; };
-  if (!read_page_of<Mail>(journal, query, is_full, leave_out))
-    return failed_with(Failure::unavailable);
   return missed;
 }
 
@@ -139,7 +131,7 @@ void ClearingBatch::include_missed_notices() {
   const auto include_all = [this, missed](bool is_read) {
     if (!is_read) return fail(Failure::unavailable);
     missed_ = std::move(*missed);
-    for (const auto& [id, queue] : missed_.mail) transaction_.include<Mail>(id, /*is_new=*/true);
+    for (const auto& [id, queue] : missed_.mail) include_new_mail(transaction_, id);
     if (missed_.edits) transaction_.include<Show>(clearer_);
     acquire_then(&ClearingBatch::clear_and_commit);
   };
@@ -154,7 +146,7 @@ void ClearingBatch::stage_missed_notices() {
     const bool is_valid = tickets_.contains(about) && ticket(about)->valid_code() &&
                           ticket(about)->sale()->order == queue.order;
     if (queue.request.kind != MailKind::ticket_voided || !is_valid)
-      static_cast<void>(transaction_.stage<Mail>(id, queue, now_));
+      stage_mail(transaction_, id, queue, now_);
   }
   if (missed_.edits) static_cast<void>(transaction_.stage<Show>(clearer_, *missed_.edits, now_));
 }

@@ -1,0 +1,68 @@
+// The opening of the books of a sale that an earlier release made.
+#include <doctest/doctest.h>
+
+#include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "tests/domain/booked_sale.hpp"
+
+namespace order_opening_test {
+
+using namespace usher;
+using namespace usher::test;
+using namespace usher::test::booked_sale;
+using booked_sale::Payouts;  // not usher::Payouts
+
+TEST_CASE("opening the books of an earlier release posts what has moved") {
+  Sale sale{Payouts::of_earlier_release, {6'000, 4'000}};
+  sale.run(sale.request({seat(1)}));
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.posted == Balances{});
+  SUBCASE("and goes on as usual") {
+    sale.run(Order::OpenBooks{UserId{"seller"}});
+    CHECK(sale.posted.postings() == std::vector<Posting>{{charges, {10'000}},
+                                                         {refunds, {-4'000}},
+                                                         {transfers, {-5'700}},
+                                                         {commission, {-300}}});
+    CHECK(sale.tickets == 1);
+    CHECK_FALSE(sale.paid().books->needs_review);
+  }
+  SUBCASE("and moves no money for an order that had gone wrong") {
+    sale.refund_is(Refund::Status::failed);
+    sale.run(Order::OpenBooks{UserId{"seller"}});
+    CHECK(sale.credit(owed) == 4'000);
+    CHECK(sale.remind(100 * hour_ms).empty());
+    CHECK(is_only(sale.run(Order::Instruct{Order::Instruction::accept}), Endpoint::create_refund,
+                  4'000));
+  }
+}
+
+TEST_CASE("a chargeback counts towards the price of a forfeited ticket, until it is reversed") {
+  for (const std::int64_t amount : {3'000, 10'000}) {
+    Sale sale{Payouts::of_earlier_release, {10'000, 10'000}};
+    sale.run(Order::NoteResale{seat(0), OrderId::mint(1'000, 0, 9), {6'000}, true, 1});
+    sale.run(Order::OpenBooks{UserId{"seller"}, /*has_broken_chain=*/true, seat(0)});
+    CHECK(sale.credit(owed) == 10'000);
+    CHECK(sale.remind(100 * hour_ms).empty());
+    sale.dispute_is(Dispute::Status::lost, amount);
+    CHECK(sale.credit(owed) == 10'000 - amount);
+    CHECK(sale.order.returns.empty());
+    CHECK(shortfalls_of(sale.order) == std::vector<Money>(2));
+    sale.dispute_is(Dispute::Status::won, amount);
+    CHECK(sale.credit(owed) == 10'000);
+  }
+}
+
+TEST_CASE("a ticket that an earlier release both refunded and resold needs a review") {
+  for (const bool by_payout : {false, true})
+    for (const std::uint64_t refunded : {0U, 1U}) {
+      Sale first{Payouts::of_earlier_release, {10'000, 10'000}};
+      const Sale second{Payouts::of_earlier_release, {6'000}};
+      first.run(first.request({seat(refunded)}));
+      first.refund_is(Refund::Status::succeeded);
+      const Ticket::Resold link{{}, OrderId::mint(1'000, 0, 9), {10'000}, {6'000}, by_payout, 1};
+      first.run(Order::NoteResale{seat(0), link.to, link.price, by_payout, link.at});
+      CHECK(is_broken_resale(seat(0), link, first.order, second.order) == (refunded == 0));
+    }
+}
+
+}  // namespace order_opening_test
