@@ -272,12 +272,14 @@ TEST_CASE("given a node that has only the first parts of copies") {
   }
 }
 
-std::optional<TimeMs> restored_at(TestNode& node) {
+Treasury::State treasury_of(TestNode& node) {
   std::promise<Answered<Seen<Treasury>>> read;
   node.market().ledger.treasury(node.market().now() + quarter_hour_ms,
                                 [&](auto answer) { read.set_value(std::move(answer)); });
-  return read.get_future().get().value().state->restored_at;
+  return *read.get_future().get().value().state;
 }
+
+std::optional<TimeMs> restored_at(TestNode& node) { return treasury_of(node).restored_at; }
 
 TEST_CASE("restores of one backup write the same records, and are dated at the node's start") {
   const auto backup = std::make_shared<MemoryDisk>();
@@ -302,6 +304,35 @@ TEST_CASE("restores of one backup write the same records, and are dated at the n
   node.clock().advance_ms(quarter_hour_ms);
   CHECK(restored_at(node).value() >= before_start);
   CHECK(restored_at(node).value() <= after_start);
+}
+
+TEST_CASE("the backup keeps its time through sales, restarts, resharding and a second restore") {
+  const auto disk = std::make_shared<MemoryDisk>();
+  {
+    TestNode node{{}, disk};
+    SUBCASE("with a treasury") { REQUIRE_FALSE(restored_at(node).has_value()); }
+    SUBCASE("without one, as in release 0.3.0") {}
+    use(node);
+  }
+  const TimeMs backup_end = [&] {
+    MemoryStore store{disk};
+    return (*open_journal_of<TicketShop>(store))->newest_stamp() / 1'000;
+  }();
+  for (int restores = 1; restores <= 2; ++restores) {
+    {
+      MemoryStore store{disk};
+      REQUIRE(begin_restored_shop(store).has_value());
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds{2});  // so that the wall clock differs
+    {
+      TestNode node{{}, disk};
+      use(node);
+    }
+    for (const auto& each : {in_shards(disk, TestNode{}.journal().shard_count()), disk}) {
+      TestNode node{{}, each};
+      CHECK(treasury_of(node).backup_end.value() == backup_end);
+    }
+  }
 }
 
 TEST_CASE("a restored shop waits for a reconciliation, and resharding does not change that") {

@@ -409,7 +409,7 @@ inline CommandSamples<Seller> command_samples(const Seller*) {
 }
 
 inline CommandSamples<Treasury> command_samples(const Treasury*) {
-  return {{"treasury_open", Treasury::Open{true}},
+  return {{"treasury_open", Treasury::Open{2'000, 1'000}},
           {"treasury_finish_restore", Treasury::FinishRestore{}},
           {"treasury_record_costs", Treasury::RecordCosts{sample_costs}}};
 }

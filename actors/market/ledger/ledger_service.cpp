@@ -6,6 +6,7 @@
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/door.hpp"
@@ -96,6 +97,21 @@ struct UnopenedOrders {
       auto found = node.totals.unopened_orders(shard, left);
       if (found) left -= found->size();
       return found;
+    });
+  }
+};
+
+struct BackupTimes {
+  static constexpr QueryId id = QueryNumber::backup_times;
+  using Item = TimeMs;
+  std::string client = "ledger";
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const { return {node.runtime.lists, client}; }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
+      return read_backup_time(node.runtime.journal, shard).map([](TimeMs at) {
+        return std::vector{at};
+      });
     });
   }
 };
@@ -204,8 +220,8 @@ LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, Paym
       readers_(new Readers{queries.runtime(), totals}),
       started_at_(queries.runtime().clock.now_ms()) {
   using namespace ledger_query;
-  define_lists<Months, UnpaidPayees, UnopenedOrders, OrdersIn, OpenSteps, ShowOrders, Lines>(
-      queries, *readers_);
+  define_lists<Months, UnpaidPayees, UnopenedOrders, BackupTimes, OrdersIn, OpenSteps, ShowOrders,
+               Lines>(queries, *readers_);
 }
 
 void LedgerService::months_of(std::optional<UserId> payee,
@@ -290,19 +306,26 @@ void LedgerService::ask_payee(UserId payee, Seller::Command command, AskOptions 
 // A restore marks a treasury that exists. An older backup has none, and only its epochs tell.
 void LedgerService::treasury(TimeMs deadline, Callback<Seen<Treasury>> done) const {
   if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  const auto open = [this, deadline, done](const Answered<Seen<Treasury>>& known) {
-    if (known && known->state->restored_at == Treasury::undated)
-      return ask_treasury(Treasury::Open{true, started_at_}, {deadline, std::nullopt}, done);
+  const auto open = [this, deadline, done](std::optional<TimeMs> backup_end) {
+    ask_treasury(Treasury::Open{started_at_, backup_end}, {deadline, std::nullopt}, done);
+  };
+  const auto then = [this, open, done](const Answered<Seen<Treasury>>& known) {
+    if (known && known->state->restored_at == Treasury::undated) return open(std::nullopt);
     if (known || !is(known.error(), Rejection::not_found)) return done(known);
     const Runtime& runtime = queries_.runtime();
     Epoch newest = runtime.replicator->newest_epoch();  // a follower has no open shard
     for (ShardNumber shard = 0; shard < shard_count(); ++shard)
       newest = std::max(newest, runtime.epochs[shard].load());
     if (newest == 0) return done(failed_with(Failure::unavailable));  // it has no replica yet
-    ask_treasury(Treasury::Open{newest >= epochs_after_loss, started_at_}, {deadline, std::nullopt},
-                 done);
+    if (newest < epochs_after_loss) return open(std::nullopt);
+    Callback<TimeMs> mark = [open, done](const Answered<TimeMs>& backup_end) {
+      if (!backup_end) return done(tl::unexpected{backup_end.error()});
+      open(*backup_end);
+    };
+    ledger_query::run(queries_, *readers_, ledger_query::BackupTimes{}, std::move(mark),
+                      [](const Page<TimeMs>& shards) { return std::ranges::max(shards.rows); });
   };
-  queries_.door().get<Treasury>(the_treasury, deadline, open);
+  queries_.door().get<Treasury>(the_treasury, deadline, then);
 }
 
 void LedgerService::ask_treasury(Treasury::Command command, AskOptions options,

@@ -262,12 +262,13 @@ Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
 }
 
 Task<std::monostate> settle_with_all(Invocation call) {
+  auto reconciled = co_await require_reconciled(call);
+  if (!reconciled) co_return reconciled;
   const auto payees = co_await payouts::payees_to_settle_with(call);
   if (!payees) co_return tl::unexpected{payees.error()};
   Answered<std::monostate> outcome;
   for (const UserId& payee : *payees) {
     auto settled = co_await settle_with(call, payee, /*is_asked=*/false);
-    if (!settled && is(settled.error(), Rejection::awaits_reconciliation)) co_return settled;
     if (!settled) outcome = std::move(settled);
   }
   co_return outcome;

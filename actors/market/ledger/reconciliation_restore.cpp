@@ -121,10 +121,10 @@ Task<bool> has_account(Invocation call, UserId user) {
 }  // namespace
 }  // namespace recovery
 
-void RestoreTimes::note(const Order::State& order) {
+void RestoreTimes::note(const Order::State& order, TimeMs backup_end) {
   if (order.is_lost) return;
-  const auto take = [this](TimeMs at) {
-    if (at <= restored_at) backup_at = std::max(backup_at, at);
+  const auto take = [&](TimeMs at) {
+    if (at <= std::min(backup_end, restored_at)) backup_at = std::max(backup_at, at);
   };
   take(order.placed_at);
   for (const Order::Payment& payment : order.payments) take(payment.at);

@@ -15,8 +15,9 @@ struct RestoreTimes {
   TimeMs backup_at = 0;  // the backup is at least this new
   TimeMs restored_at = 0;
 
-  // Moves backup_at to the order's latest time before the restore.
-  void note(const Order::State& order);
+  // Moves backup_at to the order's latest time up to `backup_end`, the time of the backup's last
+  // record.
+  void note(const Order::State& order, TimeMs backup_end);
   // A resale that was waiting for the bank in the backup can time out before it learns that it was
   // paid. Its reseller had been told of the sale.
   [[nodiscard]] bool has_undone_resale(const Order::State& order) const;

@@ -164,7 +164,8 @@ class Run {
     if (!treasury->state->restored_at) return {};
     status_.restore_pending = true;
     restore_ = RestoreTimes{0, *treasury->state->restored_at};
-    return for_each_order([this](const OrderRow& row) { restore_->note(row.state); });
+    const TimeMs backup_end = treasury->state->backup_end.value_or(restore_->restored_at);
+    return for_each_order([&](const OrderRow& row) { restore_->note(row.state, backup_end); });
   }
 
   Step<GatewayLedger> read_gateway() {

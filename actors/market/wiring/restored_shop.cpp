@@ -8,6 +8,7 @@
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
+#include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"
@@ -42,17 +43,22 @@ ShardNumber treasury_shard(const Journal& journal) {
 }
 
 // A shop without a treasury may be of a release that has none. LedgerService marks it later, and
-// knows from the epochs that it has to.
-tl::expected<void, std::string> mark_treasury(Journal& journal, std::vector<Append>& appends) {
+// knows from the epochs that it has to. Resharding replaces those epochs, so it passes
+// `backup_end`.
+tl::expected<void, std::string> mark_treasury(Journal& journal, std::optional<TimeMs> backup_end,
+                                              std::vector<Append>& appends) {
   const ShardNumber shard = treasury_shard(journal);
   const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
-  if (!treasury->state) {
+  if (!treasury->state && !backup_end) {
     if (begin_after_restore(journal, epochs_after_loss)) return {};
     return tl::unexpected<std::string>("a write failed");
   }
-  if (treasury->state->restored_at == Treasury::undated) return {};
-  const Treasury::Event event = Treasury::RestoreChanged{Treasury::undated};
+  if (const auto& state = treasury->state) {
+    if (state->restored_at == Treasury::undated) return {};
+    backup_end = state->backup_end.value_or(journal.newest_stamp() / 1'000);
+  }
+  const Treasury::Event event = Treasury::RestoreChanged{Treasury::undated, backup_end};
   Append& append = appends.emplace_back();
   append.shard = shard;
   append.epoch = journal.log_end(shard).term;
@@ -79,7 +85,8 @@ Position within(Position position, const Journal& journal) {
 
 namespace {
 
-tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation) {
+tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation,
+                                                  std::optional<TimeMs> backup_end = {}) {
   const auto halves = note_half_copies(store);
   if (!halves) return tl::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
@@ -95,7 +102,7 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
   WriteBatch batch;
   std::vector<Append> appends;
   if (needs_reconciliation)
-    if (auto marked = mark_treasury(journal, appends); !marked) return marked;
+    if (auto marked = mark_treasury(journal, backup_end, appends); !marked) return marked;
   for (const SubscriptionRow& row : *subscriptions) {
     if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
     const auto last = read_position(journal, row.id);
@@ -139,8 +146,15 @@ tl::expected<void, std::string> begin_resharded_shop(const Journal& from, Store&
   const ShardNumber shard = treasury_shard(from);
   const auto treasury = stored_aggregate<Treasury>(from, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
-  return begin_new_history(store,
-                           !treasury->state && from.log_end(shard).term >= epochs_after_loss);
+  if (treasury->state || from.log_end(shard).term < epochs_after_loss)
+    return begin_new_history(store, /*needs_reconciliation=*/false);
+  TimeMs backup_end = 0;
+  for (const ShardNumber each : from.held_shards()) {
+    const auto at = read_backup_time(from, each);
+    if (!at) return tl::unexpected<std::string>("a record cannot be read");
+    backup_end = std::max(backup_end, *at);
+  }
+  return begin_new_history(store, /*needs_reconciliation=*/true, backup_end);
 }
 
 }  // namespace usher

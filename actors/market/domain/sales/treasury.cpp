@@ -31,13 +31,14 @@ std::optional<Treasury::Event> change_costs(const Treasury::State& state,
 }  // namespace
 }  // namespace treasury_rules
 
-Treasury::Decision Treasury::decide(const State* state, const Command& command, TimeMs now) {
+Treasury::Decision Treasury::decide(const State* state, const Command& command, TimeMs) {
   std::optional<Event> event;
   if (const auto* open = std::get_if<Open>(&command)) {
-    if (state ? state->restored_at == undated : open->is_restored)
-      event = RestoreChanged{open->started_at.value_or(now)};
-    else if (!state)
-      event = RestoreChanged{};
+    if (!state)
+      event =
+          open->backup_end ? RestoreChanged{open->started_at, open->backup_end} : RestoreChanged{};
+    else if (state->restored_at == undated)
+      event = RestoreChanged{open->started_at, state->backup_end};
   } else if (!state) {
     return reject(Rejection::not_found);
   } else if (const auto* record = std::get_if<RecordCosts>(&command)) {
@@ -54,6 +55,7 @@ Treasury::State Treasury::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
   if (const auto* restore = std::get_if<RestoreChanged>(&event)) {
     next.restored_at = restore->restored_at;
+    next.backup_end = restore->backup_end;
   } else if (const auto* changed = std::get_if<CostsChanged>(&event)) {
     const auto known = treasury_rules::find_day(next.costs, changed->costs);
     (known == next.costs.end() ? next.costs.emplace_back() : *known) = changed->costs;

@@ -34,9 +34,8 @@ struct Treasury {
 
   struct Open {  // changes nothing if it exists, unless its restore is undated
     static constexpr std::uint16_t since = 13;
-    bool is_restored = false;
-    // When the node started, which is before the restored shop's first sale.
-    AddedField<TimeMs, 13> started_at = {};
+    TimeMs started_at = 0;                  // of the node, which becomes the time of a restore
+    std::optional<TimeMs> backup_end = {};  // set if a backup without a treasury was restored
     bool operator==(const Open&) const = default;
   };
   struct FinishRestore {  // reconciliation has caught up with the gateway
@@ -52,6 +51,7 @@ struct Treasury {
 
   struct RestoreChanged {
     std::optional<TimeMs> restored_at;
+    AddedField<TimeMs, 13> backup_end = {};
     bool operator==(const RestoreChanged&) const = default;
   };
   struct CostsChanged {
@@ -64,6 +64,9 @@ struct Treasury {
   struct State {
     std::optional<TimeMs> restored_at = {};  // until it is reconciled, nothing is paid out
     std::vector<DayCosts> costs = {};        // oldest first
+    // The time of the backup's last record. Another restore before the reconciliation keeps it,
+    // because what the first one lost is still to be recovered.
+    AddedField<TimeMs, 13> backup_end = {};
     bool operator==(const State&) const = default;
   };
 
