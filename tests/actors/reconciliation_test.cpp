@@ -127,6 +127,26 @@ TEST_CASE_FIXTURE(Sale, "the seller's transfer must exist, and be reversed after
   CHECK(differences() == "");
 }
 
+TEST_CASE_FIXTURE(Sale, "an open dispute lacks its deadline once the journal can store one") {
+  add(Kind::dispute, price).answer_by = 9'000'000;
+  payment.disputes = {{records.back().id, Dispute::Status::open, price}};
+  CHECK(differences() == "");
+  payment.books = Books{};
+  CHECK(differences() == "dispute_mismatch");
+  payment.disputes.front().answer_by = 9'000'000;
+  CHECK(differences() == "");
+}
+
+TEST_CASE("a sale of the restored shop does not make its backup seem newer") {
+  RestoreTimes times{0, 20'000};
+  for (const TimeMs placed_at : {9'000, 15'000}) {
+    Order::State order;
+    order.placed_at = placed_at;
+    times.note(order, /*backup_end=*/10'000);
+  }
+  CHECK(times.backup_at == 9'000);
+}
+
 TEST_CASE_FIXTURE(Sale, "a reversal is a difference unless its money is refunded or owed") {
   payment.terms.destination = "acct_1";
   add(Kind::transfer, price).destination = "acct_1";

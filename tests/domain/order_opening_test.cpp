@@ -65,4 +65,35 @@ TEST_CASE("a ticket that an earlier release both refunded and resold needs a rev
     }
 }
 
+TEST_CASE("a dispute that was stored as won can be lost, but not by a late report") {
+  Sale sale{Payouts::of_earlier_release};
+  Dispute closed{"dp", Dispute::Status::won, {10'000}};
+  SUBCASE("without a deadline") {}
+  SUBCASE("with one") { closed.answer_by = 5 * hour_ms; }
+  sale.run(Order::Observe{payment(1), Endpoint::list_disputes, DisputesReport{{closed}}});
+  sale.run(Order::OpenBooks{UserId{"seller"}});
+  sale.now += 600'000;
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(sale.posted[receivable] == 0);
+  sale.now += 1;
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(sale.posted[receivable] == 9'500);
+  CHECK(sale.order.returns.size() == 1);
+}
+
+TEST_CASE("an open dispute takes its first deadline and later ones") {
+  Sale sale{Payouts::of_earlier_release};
+  sale.dispute_is(Dispute::Status::open, 10'000);
+  sale.run(Order::OpenBooks{UserId{"seller"}});
+  const auto deadline_after = [&](TimeMs reported) {
+    Dispute dispute = sale.paid().disputes.at(0);
+    dispute.answer_by = reported;
+    sale.run(Order::Observe{payment(1), Endpoint::list_disputes, DisputesReport{{dispute}}});
+    return sale.paid().disputes.at(0).answer_by.value();
+  };
+  CHECK(deadline_after(5 * hour_ms) == 5 * hour_ms);
+  CHECK(deadline_after(7 * hour_ms) == 7 * hour_ms);
+  CHECK(deadline_after(5 * hour_ms) == 7 * hour_ms);
+}
+
 }  // namespace order_opening_test

@@ -108,6 +108,8 @@ struct PaymentComparison {
           dispute.amount != record.amount)
         report("dispute_mismatch", record.id,
                "the dispute has another status or amount at the gateway");
+      else if (payment.books && dispute.has_new_deadline(record.answer_by))
+        report("dispute_mismatch", record.id, "the dispute's deadline is not in the journal");
       return;
     }
     report("dispute_mismatch", record.id,

@@ -83,6 +83,7 @@ struct GatewayRecord {
   RefundId refund = {};
   Refund::Status refund_status = Refund::Status::pending;
   Dispute::Status dispute_status = Dispute::Status::open;
+  std::optional<TimeMs> answer_by = {};
   std::string destination = {};
 
   TimeMs at = 0;                             // when it was created, by the gateway's clock

@@ -65,6 +65,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
     case GatewayRecord::Kind::dispute:
       return parse_dispute(object, currency).map([&](const Dispute& dispute) {
         record.dispute_status = dispute.status;
+        record.answer_by = dispute.answer_by.as_optional();
         return dispute.amount;
       });
     case GatewayRecord::Kind::transfer:

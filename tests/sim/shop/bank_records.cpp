@@ -71,7 +71,8 @@ void Bank::add_records(const Entry& entry, std::vector<GatewayRecord>& records) 
                        .id = dispute.reference,
                        .amount = dispute.amount,
                        .charge = charge,
-                       .dispute_status = dispute.status});
+                       .dispute_status = dispute.status,
+                       .answer_by = dispute.answer_by.as_optional()});
   if (destination.empty()) return;
   records.push_back({.kind = Kind::transfer,
                      .id = "tr_" + charge,

@@ -110,6 +110,11 @@ struct Dispute {
   TimeMs changed_at = 0;  // set by the order
   AddedField<TimeMs, 13> answer_by = {};
   bool operator==(const Dispute&) const = default;
+
+  // It is undecided, and the gateway reports a first or a later deadline.
+  [[nodiscard]] bool has_new_deadline(const std::optional<TimeMs>& reported) const {
+    return status <= Status::open && reported.value_or(0) > answer_by.value_or(0);
+  }
 };
 
 // A sold ticket that its buyer no longer has.
