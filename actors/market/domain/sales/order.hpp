@@ -209,6 +209,8 @@ struct Order {
     UserId payee;
     bool has_broken_chain = false;            // a resale of one of its tickets went wrong
     AddedField<TicketId, 13> forfeited = {};  // see Books
+    AddedField<bool, 13> needs_clearing =
+        {};  // true or empty: this clearing lacks some of its tickets
     bool operator==(const OpenBooks&) const = default;
   };
   // The next five come only from the allocator, with the tickets and their other orders locked.

@@ -292,6 +292,8 @@ Order::Decision decide_books(const Order::State& order, const Order::OpenBooks& 
       books.needs_review = true;
     if (is_sale && open.forfeited && !is_forfeited(order, *open.forfeited))
       (books.forfeited ? *books.forfeited : books.forfeited.emplace()).push_back(*open.forfeited);
+    if (is_sale && !payment.books && open.needs_clearing && !order.is_called_off)
+      books.clear_at = now;
     if (!payment.books || books != *payment.books)
       change.record<Order::BooksChanged>(std::move(books));
   }

@@ -163,6 +163,7 @@ void ClearingBatch::open_resales(const TicketId& id, const Ticket::State& sold) 
     for (const OrderId& each : {link.from, link.to})
       if (const auto* paid = order(each)->captured_payment(); paid && !paid->books)
         unopened.insert(each);
+  const auto is_included = [this](const LineItem& line) { return tickets_.contains(line.ticket); };
   // From the last one, because a reseller's claim takes the proceeds of the reseller before.
   for (auto link = sold.resales.rbegin(); link != sold.resales.rend(); ++link) {
     // By today's rules too, a reseller bears the loss of a used ticket until its scan is undone.
@@ -176,6 +177,7 @@ void ClearingBatch::open_resales(const TicketId& id, const Ticket::State& sold) 
       Order::OpenBooks open{payee ? *payee : sold.listing.owner,
                             is_broken || has_uncovered_resale(*order(each))};
       if (forfeits && each == link->from) open.forfeited = id;
+      if (!std::ranges::all_of(order(each)->items(), is_included)) open.needs_clearing = true;
       stage(each, open);
     }
   }
