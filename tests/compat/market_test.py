@@ -38,7 +38,10 @@ NAMED_NIGHT = ("The ticket is for another show: general, Fri 14 Jun 2047, 19:30 
 # The opening sends these, because the release had no such mail.
 LATE_NOTICES = [("Payment disputed", "seller", "order_disputed"),
                 ("Payment charged back", "seller", "order_lost"),
+                ("Your payment was charged back", "buyer", "order_lost"),
                 ("Your refund is delayed", "buyer", "order_owed")]
+LATE_REVERSALS = [("Payout taken back", "seller", order)
+                  for order in ("order_lost", "order_relisted")]
 
 
 def with_date_and_venue(mail):
@@ -100,6 +103,8 @@ class Replaying(unittest.TestCase):
         self.assertTrue(RELEASES)
         for release in RELEASES:
             self.label = f"{release.name}/{name}"
+            has_payouts = "payments.connect" in SETTINGS[name]
+            self.late_notices = LATE_NOTICES + (LATE_REVERSALS if has_payouts else [])
             self.recorded = json.loads(gzip.decompress((release / f"{name}.json.gz").read_bytes()))
             self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
             self.program.unpack(release / f"{name}.tar.xz", self.recorded["time"])
@@ -160,10 +165,10 @@ class Replaying(unittest.TestCase):
         if not self.has_former_nodes:  # which keep the books closed
             wait_until_opened(nodes[0])
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
-        for subject, to, order in [] if self.has_former_nodes else LATE_NOTICES:
-            [notice] = [mail for mail in sent if mail["Subject"].startswith(subject)]
+        for subject, to, order in [] if self.has_former_nodes else self.late_notices:
+            [notice] = [mail for mail in sent if mail["Subject"].startswith(subject)
+                        and self.recorded["names"][order] in mail["text"]]
             self.assertRegex(notice["To"], f"^{to}@")
-            self.assertIn(self.recorded["names"][order], notice["text"])
             sent.remove(notice)
         expected = [old if self.has_former_nodes and without_tokens([new]) == without_tokens([old])
                     else with_sales_page(with_valid_tickets(with_date_and_venue(old)))

@@ -68,6 +68,7 @@ OrderNow order_now(const Order::State& order) {
   now.is_returned_twice = std::ranges::any_of(order.payments, [&](const Order::Payment& each) {
     return claimed_back(each) > order.total().minor;
   });
+  now.is_unpaid = order.status != Order::Status::complete;
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
       if (is_forfeited(order, item.ticket)) ++now.places;

@@ -228,10 +228,14 @@ class Letter {
                request_.about) +
               double_return_line() + link(sales_page())};
     const auto& deadline = request_.answer_by;
+    const std::string news =
+        request_.is_inquiry
+            ? say("A buyer's bank is asking about the payment of {amount} for \"{name}\".\nIt has "
+                  "taken no money so far, but this can become a dispute.")
+            : say("A buyer has asked their bank to take back {amount} for \"{name}\".\nIf the "
+                  "dispute is lost, that amount is deducted from the sale.");
     return {say("Payment disputed: {title}"),
-            say("A buyer has asked their bank to take back {amount} for \"{name}\".\nWhat the bank "
-                "withholds is deducted from the sale meanwhile.") +
-                ' ' +
+            news + ' ' +
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))
                           : line("Send the shop any evidence of the sale.")) +
@@ -253,6 +257,22 @@ class Letter {
     return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
+  [[nodiscard]] MailText reversal() const {
+    if (!request_.about.empty())
+      return {say("Payout taken back: {title}"),
+              line("{amount} of your proceeds for \"{name}\" has been taken back from your Stripe "
+                   "account.\nThis happens when a sale, or the purchase before a resale, is "
+                   "refunded or charged back.") +
+                  order_line() + link(sales_page())};
+    return {
+        say("Payout taken back"),
+        line(
+            "{amount} of a payout has been taken back from your Stripe account.\nThis happens when "
+            "a sale is refunded, charged back or undone after it was paid out. After a technical "
+            "fault, a payout may also be held again until it is due and no dispute is open.") +
+            url(sales_page())};
+  }
+
   [[nodiscard]] std::string offer_line() const {
     if (!details_.is_on_resale) return {};
     return line("It is still offered for resale. Withdraw the offer if you want to use it.");
@@ -264,8 +284,7 @@ class Letter {
                 : "") +
            line(
                "You do not get the ticket back. Unless it was used or already refunded, whoever "
-               "paid for it is owed "
-               "its price. Contact the shop if that refund does not arrive.");
+               "paid for it is owed its price. Contact the shop if that refund does not arrive.");
   }
 
   [[nodiscard]] MailText undone_resale() const {
@@ -273,7 +292,7 @@ class Letter {
       return {say("Resale undone: {title}"),
               line("The buyer of your ticket for \"{name}\" got their money back, so the resale "
                    "is undone.\nYou do not keep the proceeds.") +
-                  (request_.is_late ? late_resale_lines() : "") + wallet_link()};
+                  (request_.is_late ? late_resale_lines() + link("/orders") : wallet_link())};
     return {say("Your ticket is back: {title}"),
             line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
                  "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
@@ -376,13 +395,11 @@ MailText Letter::text() const {
     case MailKind::refund_returned:
       return returned_refund();
     case MailKind::payout_reversed:
-      return {
-          say("Payout taken back"),
-          line("{amount} of a payout has been taken back from your Stripe account.\nThis happens "
-               "when a sale is refunded, charged back or undone after it was paid out. After a "
-               "technical fault, a payout may also be held again until it is due and no dispute is "
-               "open.") +
-              url(sales_page())};
+      return reversal();
+    case MailKind::charged_back:
+      return {say("Your payment was charged back: {title}"),
+              line("Your bank has taken back {amount} of your payment for \"{name}\".") +
+                  validity_line() + order_link()};
     case MailKind::show_cancelled:
       return cancellation();
     case MailKind::resale_cancelled:
@@ -408,13 +425,20 @@ MailText Letter::text() const {
                   line("Keep it private, because it gives the tickets to the first person who "
                        "accepts them.")};
     case MailKind::show_changed:
-      return {say("Changed: {title}"),
-              line("The details of \"{name}\" have changed.") + change_lines() +
-                  (details_.has_pdf ? line("Your tickets stay valid. The attached PDF has the new "
-                                           "details and the same codes.")
-                                    : "") +
-                  url(own_page("/wallet"))};
+      return {
+          say("Changed: {title}"),
+          line("The details of \"{name}\" have changed.") + change_lines() +
+              (details_.has_pdf ? line("Your tickets stay valid. The attached PDF has the new "
+                                       "details and the same codes.")
+                                : "") +
+              url(own_page(details_.order.is_unpaid ? "/orders/" + request_.about : "/wallet"))};
     case MailKind::hold_ended:
+      if (request_.is_late)  // the journal cannot tell whether the buyer cancelled first
+        return {say("Reservation cancelled: {title}"),
+                line("The shop has taken down the listing \"{name}\", and your reservation has "
+                     "ended.\nYou were not charged. The order's page shows this as your own "
+                     "cancellation.") +
+                    order_link()};
       return {say("Reservation cancelled: {title}"),
               line("{text} has cancelled your reservation of {count, plural, one {# ticket} other "
                    "{# tickets}} for \"{name}\".\nYou were not charged.",
@@ -423,8 +447,7 @@ MailText Letter::text() const {
     case MailKind::ticket_voided:
       return {say("Ticket no longer valid: {title}"),
               line("The ticket for \"{name}\" that was transferred to you was refunded, charged "
-                   "back, given back "
-                   "or voided.\nIts code no longer works.") +
+                   "back, given back or voided.\nIts code no longer works.") +
                   wallet_link()};
     case MailKind::resale_ended:
       return {say("Resale ended: {title}"),
@@ -453,16 +476,14 @@ MailText Letter::text() const {
     case MailKind::dispute_lost:
       return chargeback();
     case MailKind::payment_returned:
-      return {
-          say("Payment returned: {title}"),
-          line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "
-               "tickets are "
-               "not valid, also if you have passed them on.\n{amount} will be refunded to the card "
-               "that you paid with. With any earlier refunds, that is all that you paid. If you "
-               "have disputed the payment, your bank decides first. If it returns only a part, "
-               "contact the shop for the rest.\nThis is on sale now:",
-               request_.about) +
-              url("/")};
+      return {say("Payment returned: {title}"),
+              line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "
+                   "tickets are not valid, also if you have passed them on.\n{amount} will be "
+                   "refunded to the card that you paid with. With any earlier refunds, that is all "
+                   "that you paid. If you have disputed the payment, your bank decides first. If "
+                   "it returns only a part, contact the shop for the rest.\nThis is on sale now:",
+                   request_.about) +
+                  url("/")};
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),
               line("The shop had a technical fault and lost the order {text} for \"{name}\". Its "

@@ -29,6 +29,7 @@ struct OrderNow {
   bool is_returned_twice = false;  // its refunds and disputes add up to more than was paid
   bool has_new_codes = false;      // since its address was corrected
   bool is_lost = false;            // by a restore
+  bool is_unpaid = false;
 };
 
 struct MailDetails {

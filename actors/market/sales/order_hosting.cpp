@@ -43,13 +43,15 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
                      AddedField<bool, 13> is_late = {}) {
   if (dispute.status == Dispute::Status::won || payee.text.empty()) return;
   const bool is_lost = dispute.status == Dispute::Status::lost;
-  mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
-            .to = payee,
-            .about = id.hex(),
-            .title = before.ticket.title,
-            .amount = dispute.amount,
-            .answer_by = dispute.answer_by,
-            .is_late = is_late});
+  MailRequest request{.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
+                      .to = payee,
+                      .about = id.hex(),
+                      .title = before.ticket.title,
+                      .amount = dispute.amount,
+                      .answer_by = dispute.answer_by,
+                      .is_late = is_late};
+  if (dispute.status == Dispute::Status::inquiry) request.is_inquiry = true;
+  mail.add(std::move(request));
 }
 
 // A payee who has just become known has missed the disputes so far.
@@ -179,6 +181,34 @@ void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& bef
   }
 }
 
+bool was_lost(const Order::Payment& earlier, const Dispute& dispute) {
+  return std::ranges::any_of(earlier.disputes, [&](const Dispute& each) {
+    return each.reference == dispute.reference && each.status == Dispute::Status::lost;
+  });
+}
+
+// The buyer hears of a chargeback, and the payee of the reversal of a direct transfer. A
+// cancellation reverses the transfers of all orders, so it does not mail each one.
+void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::State& before,
+                              const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment || !payment->books) return;
+  const Order::Payment* told = before.find_payment(payment->id);
+  const bool is_opening = told != nullptr && !told->books;
+  if (is_opening) told = nullptr;
+  const auto add = [&](MailKind kind, const UserId& to, Money amount) {
+    MailRequest request{kind, to, id.hex(), order.ticket.title, amount};
+    if (is_opening) request.is_late = true;
+    mail.add(std::move(request));
+  };
+  for (const Dispute& dispute : payment->disputes)
+    if (dispute.status == Dispute::Status::lost && !(told && was_lost(*told, dispute)))
+      add(MailKind::charged_back, order.buyer, dispute.amount);
+  const Money taken = taken_back_unasked(order, *payment, told);
+  if (taken > Money{} && !order.is_called_off)
+    add(MailKind::payout_reversed, payment->books->payee, taken);
+}
+
 void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
   const std::string& title = order.ticket.title;
   if (order.is_called_off)
@@ -258,6 +288,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   }
   tell_new_payee(mail, id, *before, order);
   tell_at_opening(mail, id, *before, order);
+  tell_of_money_taken_back(mail, id, *before, order);
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);

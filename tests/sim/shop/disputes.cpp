@@ -14,6 +14,7 @@ void expect_lost_mail(Shop& shop, Sale& sale) {
   shop.count(latest_dispute(shop, sale)->amount.minor < sale.total() ? "dispute partly lost"
                                                                      : "dispute lost");
   ++shop.books.mails[{MailKind::dispute_lost, sale.payee, sale.id.hex()}];
+  ++shop.books.mails[{MailKind::charged_back, sale.buyer, sale.id.hex()}];
 }
 
 Story follow_bank(Shop& shop, Sale& sale, SyncTopic topic) {

@@ -175,7 +175,7 @@ void compare_mail(Shop& shop) {
   const std::set kinds{MailKind::confirmation, MailKind::transfer_received,
                        MailKind::voided,       MailKind::resale_undone,
                        MailKind::dispute_lost, MailKind::ticket_reinstated,
-                       MailKind::seats_moved};
+                       MailKind::seats_moved,  MailKind::charged_back};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
     if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];

@@ -50,7 +50,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await restore();
     await pay(second, paidTwice);
     expect((await pair.refund(seller.caller)).code).toBe('awaits_reconciliation');
-    if (mode === 'held') expect((await shop.operator.call('POST', '/api/admin/payouts')).code).toBe('awaits_reconciliation');
+    expect((await shop.operator.call('POST', '/api/admin/payouts')).code).toBe('awaits_reconciliation');
     const { output } = await recover(shop);
     expect(output.split('\n').filter((line) => line.includes('gateway=') && !line.endsWith('(repaired)'))).toEqual([]);
     expect(await isWaiting(shop), output).toBe(false);
@@ -244,6 +244,19 @@ test('a scheduled run ends a restore only if nothing was lost, and never moves m
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
   await expect.poll(async () => [await isWaiting(shop), lost.kept(), challenged.intent.status]).toEqual([false, 0, 'canceled']);
+});
+
+test('a payee hears that an inquiry has taken no money', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { seller, intent } = await Purchase.paid(shop);
+  const restore = await shop.backUp();
+  shop.stripe.ledger.openInquiry(intent);
+  const notice = async () => (await inbox.take(await addressOf({ caller: seller }), /^Payment disputed/)).text;
+  expect(await notice()).toContain('taken no money so far');
+  await restore();
+  await recover(shop);
+  expect(await notice()).toContain('taken no money so far');
 });
 
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {

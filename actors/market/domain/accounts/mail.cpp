@@ -41,7 +41,8 @@ std::string_view name_of(MailKind kind) {
                                 "order_claimed",
                                 "gift",
                                 "change_address",
-                                "address_notice"};
+                                "address_notice",
+                                "charged_back"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -38,12 +38,12 @@ enum class MailKind : std::uint8_t {
   ticket_voided,      // to a holder who got it by transfer: ticket id, title
   resale_ended,       // to the reseller: ticket id, title
   resale_undone,      // to the reseller, with the PDF: ticket id, title
-  dispute_opened,     // to the payee: order id, title, amount, answer_by
+  dispute_opened,     // to the payee: order id, title, amount, answer_by, is_inquiry
   dispute_lost,       // to the payee: order id, title, amount
   payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
   voided,             // to the buyer, without a refund: order id, title, quantity
   refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
-  payout_reversed,    // to the payee: amount
+  payout_reversed,    // to the payee: amount; also order id and title for a direct transfer
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
   invitation,         // `to` is the organisation: invitation id, title (its name), until
   seats_moved,        // to the holder, with the PDF: order id, title
@@ -58,14 +58,17 @@ enum class MailKind : std::uint8_t {
   gift,            // `to` is the giver: gift id, title, quantity
   change_address,  // to the new address: until, title (its link's password mark in hex)
   address_notice,  // to the old one
+  // This goes to the user's address again.
+  charged_back,  // to the buyer: order id, title, amount
 };
-constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
+constexpr MailKind last_of(MailKind) { return MailKind::charged_back; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
 [[nodiscard]] constexpr bool is_urgent(MailKind kind) {
   return kind == MailKind::reset_password || kind == MailKind::password_changed ||
-         kind == MailKind::waiting_list_offer || kind >= MailKind::change_address;
+         kind == MailKind::waiting_list_offer || kind == MailKind::change_address ||
+         kind == MailKind::address_notice;
 }
 
 // It tells a buyer about tickets or money, so the limit per address delays it instead of dropping
@@ -74,7 +77,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::address_notice; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
-         kind == MailKind::ticket_voided ||
+         kind == MailKind::ticket_voided || kind == MailKind::charged_back ||
          (kind >= MailKind::resale_undone && kind != MailKind::invitation && kind < MailKind::gift);
 }
 
@@ -106,6 +109,7 @@ struct MailRequest {
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
   AddedField<bool, 13> is_late = {};  // true or empty: its cause is older than cluster version 13
+  AddedField<bool, 13> is_inquiry = {};  // true or empty
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -321,6 +321,23 @@ Money reversed_of(const Order::Payment& payment) {
   return std::max(by_refunds, payment.reversed);
 }
 
+Money taken_back_unasked(const Order::State& order, const Order::Payment& payment,
+                         const Order::Payment* earlier) {
+  const auto unasked = [](const Order::Payment& each) {
+    std::int64_t sum = reversed_of(each).minor;
+    for (const Refund& refund : each.refunds)
+      if (refund.origin == Refund::Origin::seller && refund.reverses_transfer &&
+          !refund.reference.empty())
+        sum -= refund.amount.minor;
+    return sum;
+  };
+  const std::int64_t more = unasked(payment) - (earlier ? unasked(*earlier) : 0);
+  if (more <= 0) return {};
+  const std::int64_t reversed = reversed_of(payment).minor;
+  return {position_rules::paid_directly(order, payment, reversed - more) -
+          position_rules::paid_directly(order, payment, reversed)};
+}
+
 std::optional<Money> reversal_due(const Order::State& order, const Order::Payment& payment) {
   if (payment.terms.destination.empty() || !payment.has_charge()) return std::nullopt;
   if (payment.books && (payment.books->needs_review || payment.books->clear_at))

@@ -51,6 +51,10 @@ namespace usher {
 [[nodiscard]] bool pays_out(const Order::Payment& payment);
 // The part of the gateway's own transfer that is known to be reversed.
 [[nodiscard]] Money reversed_of(const Order::Payment& payment);
+// What such reversals have taken from the payee since `earlier`, or ever if that is null. Those
+// that are part of the seller's own refunds do not count.
+[[nodiscard]] Money taken_back_unasked(const Order::State& order, const Order::Payment& payment,
+                                       const Order::Payment* earlier);
 // The total to have reversed of that transfer, if more has to come back.
 [[nodiscard]] std::optional<Money> reversal_due(const Order::State& order,
                                                 const Order::Payment& payment);
