@@ -80,6 +80,14 @@ test.each(['settled_by_operator', 'refund_due'] as const)('after %s an order tha
   expect(screen.queryByText(/You were not charged/)).not.toBeInTheDocument();
 });
 
+test('an order that the operator ended does not link to a listing that may be gone', async () => {
+  const order = server.addOrder(server.addTicket());
+  server.settle(order, 'cancelled', 'cancelled', 'by_operator');
+  openPage(`/orders/${order.id}`, server);
+  expect(await screen.findByText('The operator ended the hold')).toBeInTheDocument();
+  expect(screen.queryByRole('link', { name: 'Look at the ticket again' })).not.toBeInTheDocument();
+});
+
 test('a button that vanishes with what it did leaves the focus on the heading', async () => {
   const { user } = openPage('/?q=zzz', server);
   await user.click(await screen.findByRole('button', { name: 'Show all tickets' }));

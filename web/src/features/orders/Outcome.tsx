@@ -44,13 +44,14 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   // Certain only when the history is here, and nobody had to look for money that was taken.
   const isFree = !unclear && end && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
   const showId = order.showId ?? order.show?.id;
+  const mayBeTakenDown = showId ? isShowTakenDown(order) : end?.reason === 'by_operator';
   return (
     <Notice
       outcome
       title={unclear ? t`No word from the bank` : expired ? t`Time ran out` : (endedBy ?? t`You let it go`)}
       actions={
         <>
-          {!isShowTakenDown(order) && (
+          {!mayBeTakenDown && (
             <ButtonLink look="primary" to={showId ? `/shows/${showId}` : `/tickets/${order.ticket.id}`}>
               {showId ? t`See the show` : t`Look at the ticket again`}
             </ButtonLink>
