@@ -5,9 +5,11 @@
 #include <mutex>
 #include <optional>
 
+#include "actors/market/admission/missed_takedowns.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/payouts.hpp"
+#include "actors/market/shows/missed_edits.hpp"
 #include "base/log/log.hpp"
 #include "server/ledger_figures.hpp"
 #include "server/settings.hpp"
@@ -37,7 +39,9 @@ struct Bookkeeper::Work {
   std::atomic<std::uint64_t> failures{0};
   std::atomic<std::uint64_t> failures_in_row{0};
   std::atomic<std::size_t> refused_payees{0};
-  // Only look() uses these two.
+  std::atomic<int> catch_ups{0};  // that have succeeded
+  // Only look() uses these three.
+  std::optional<Time> took_charge;
   std::optional<Time> round_began;
   std::optional<Time> payout_fell_due;
 
@@ -54,17 +58,28 @@ struct Bookkeeper::Work {
     return payout_every_ms == 0 ? usual : std::min(usual, payout_every_ms);
   }
 
+  // Whether all that was missed below cluster version 13 is under way now.
+  static Task<bool> catch_up(Invocation call) {
+    const auto shows = co_await catch_up_shows(call);
+    const auto takedowns = co_await tell_of_missed_takedowns(call);
+    co_return shows.has_value() && takedowns.has_value();
+  }
+
   // Whether all steps succeeded. An order that cannot be opened does not stop the payouts.
-  static Task<bool> run_round(std::shared_ptr<Work> work, bool was_restored) {
+  static Task<bool> run_round(std::shared_ptr<Work> work, bool was_restored, bool catches_up) {
     auto read = co_await read_ledger_figures(work->call, work->limit, was_restored);
     if (!read) co_return false;
     work->show(*read);
     bool is_done = true;
+    if (catches_up && !work->is_stopped) {
+      is_done = (co_await catch_up(work->call)).value_or(false);
+      if (is_done) ++work->catch_ups;
+    }
     const bool opens = read->unopened > 0;
     if (opens && !work->is_stopped) {
       const auto opened = co_await open_old_books(work->call);
       if (opened) log::info("opened the books of earlier orders", {{"orders", *opened}});
-      is_done = opened.has_value();
+      is_done = is_done && opened;
     }
     const bool settles = !read->awaits_reconciliation && work->is_payout_due.exchange(false);
     if (settles && !work->is_stopped) {
@@ -117,12 +132,15 @@ void Bookkeeper::look(bool is_in_charge, bool was_restored, Time now) {
   };
   if (work.is_stopped || work.is_running || !has_passed(work.round_began, work.pause_ms())) return;
   work.round_began = now;
+  if (!work.took_charge) work.took_charge = now;
+  // It is repeated once, because another node may learn of version 13 a little later.
+  const bool catches_up = work.catch_ups < (has_passed(work.took_charge, round_every_ms) ? 2 : 1);
   if (work.payout_every_ms != 0 && has_passed(work.payout_fell_due, work.payout_every_ms)) {
     work.payout_fell_due = now;
     work.is_payout_due = true;
   }
   work.is_running = true;
-  Work::run_round(work_, was_restored)([kept = work_](const Answered<bool>& is_done) {
+  Work::run_round(work_, was_restored, catches_up)([kept = work_](const Answered<bool>& is_done) {
     kept->finish_round(is_done.value_or(false));
   });
 }

@@ -6,8 +6,10 @@
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/market/shows/missed_edits.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "tests/support/before_upgrade.hpp"
 #include "tests/support/test_node.hpp"
@@ -114,6 +116,57 @@ TEST_CASE_FIXTURE(Theatre, "a ticket can be offered again until its show begins"
   node.clock().advance_ms(hour_ms);
   CHECK(rejection_of(run(resale_offer(as(bob), pass, Money{1'000}, false))) ==
         Rejection::resale_closed);
+}
+
+TEST_CASE_FIXTURE(Theatre,
+                  "an order that is opened through a resale clears its other tickets too") {
+  std::optional<BeforeUpgrade> older{std::in_place};
+  const ShowId show = publish();
+  const auto place = [&](const UserId& buyer, const OrderRequest& wanted) {
+    return run(place_order(as(buyer), {wanted, hour_ms, {{}, as(buyer).deadline()}})).value().id;
+  };
+  const OrderId pair = place(bob, {show, {{"Stalls", 2}}});
+  const auto paid = pay(bob, pair).value().state;
+  const TicketId resold = paid->items().at(0).ticket, kept = paid->items().at(1).ticket;
+  const Pass pass =
+      run(task_of(market.admission, &AdmissionService::pass_of, resold, bob, as(bob).deadline()))
+          .value();
+  REQUIRE(node.ask(resold, run(resale_offer(as(bob), pass, Money{1'000}, false)).value()));
+  const OrderId resale = place(eve, {{}, {{"", 1, true, resold}}});
+  REQUIRE(pay(eve, resale));
+  REQUIRE(
+      eventually([&] { return node.get(pair).value().state->amounts().refunded == Money{1'000}; }));
+  const DisputesReport disputes{{{"dp_1", Dispute::Status::open, Money{1'000}}}};
+  REQUIRE(node.ask(pair, Order::Observe{paid->captured_payment()->id,
+                                        GatewayEndpoint::list_disputes, disputes}));
+
+  older.reset();
+  REQUIRE(run(clear_order(market, show, resale, as(eve).deadline())));
+  CHECK(eventually([&] { return node.get(kept).value().state->restriction.has_value(); }));
+}
+
+TEST_CASE_FIXTURE(Theatre,
+                  "each edit by a node that has not heard of the upgrade is caught up once") {
+  std::vector<ShowId> shows(20);  // more than a page
+  for (ShowId& show : shows) REQUIRE(order(bob, show = publish()));
+  const auto read = [&](ShowId show) {
+    return *run(task_of(market.shows, &ShowService::get, show, as(ada).deadline())).value().state;
+  };
+  for (const char* title : {"Macbeth", "Othello"}) {
+    const Version before = read(shows.front()).version;
+    for (const ShowId& show : shows) {
+      const BeforeUpgrade lagging;
+      Show::Edit edit{ada, read(show).details, read(show).categories};
+      edit.details.title = title;
+      change(show, edit);
+    }
+    for (int pass = 0; pass < 2; ++pass) REQUIRE(run(catch_up_shows(as(ada))));
+    for (const ShowId& show : shows) {
+      CHECK(read(show).version == before + 2);
+      CHECK(eventually(
+          [&] { return node.get(ticket_at(show, 0)).value().state->listing.title == title; }));
+    }
+  }
 }
 
 TEST_CASE_FIXTURE(Theatre,

@@ -40,6 +40,8 @@ class Money(NoticeCase):
         for _ in range(2):
             self.upgrade()
             self.assertIn(lost["orderId"], self.late_mail(self.seller, "Payment charged back"))
+            self.assertIn("no longer valid", self.late_mail(self.ann, "Your payment was charged"))
+            self.assertIn("57.00", self.late_mail(self.ben, "Payout taken back"))
             self.assertIn("Unless the shop has paid you in another way",
                           self.late_mail(self.ann, "Your refund is delayed"))
             self.assertIn("The show is cancelled", self.late_mail(self.ann, "Resale undone"))
@@ -124,6 +126,44 @@ class Edits(NoticeCase):
             self.assertNotIn("Before", mail.text)  # which would hide that the date has moved
             self.assertEqual(self.mails(later, "Changed") + self.mails(untouched, "Changed"), [])
         self.assertEqual(self.visitor.does("GET", f"shows/{self.show}")["version"], version)
+
+
+class UnpaidHolds(NoticeCase):
+    def test_an_edit_and_a_takedown_reach_buyers_who_have_not_paid(self):
+        order = self.ann.hold(self.show)
+        self.edit(title="Ball", startsAt="2037-06-15T19:30")
+        taken, left, later = (self.seller.does("POST", "tickets", title="Concert", price=100)["id"]
+                              for _ in range(3))
+        ended = self.ben.reserve(taken)
+        self.ann.does("DELETE", f"orders/{self.ann.reserve(left)['id']}")
+        for listing in (taken, left):
+            self.operator.does("DELETE", f"admin/tickets/{listing}", reason="fraud")
+        self.upgrade()
+        told_at_once = self.person()
+        told_at_once.reserve(later)
+        self.operator.does("DELETE", f"admin/tickets/{later}", reason="fraud")
+
+        self.upgrade()
+        self.assertIn(f"/orders/{order['id']}",
+                      self.only_mail(self.ann, "Changed: Ball, Mon 15 Jun 2037").text)
+        self.assertEqual(self.ann.does("GET", f"tickets/{order['ticket']['id']}")["title"], "Ball")
+        self.assertIn(ended["id"], self.late_mail(self.ben, "Reservation cancelled"))
+        self.assertNotIn(LATE, self.only_mail(told_at_once, "Reservation cancelled").text)
+        self.assertEqual(self.mails(self.ann, "Reservation cancelled"), [])
+
+
+class Stops(NoticeCase):
+    def test_a_stopped_sale_suspends_its_resale_offers_once(self):
+        [seat] = self.book(self.ann)
+        self.ann.resell(seat, 90)
+        self.seller.does("POST", f"shows/{self.show}/stop")
+        version = self.visitor.does("GET", f"shows/{self.show}")["version"]
+        for _ in range(2):
+            self.upgrade()
+            self.settles_at(lambda: self.ann.does("GET", f"tickets/{seat['id']}")["status"],
+                            "suspended")
+            self.assertEqual(self.visitor.does("GET", f"shows/{self.show}")["version"], version + 1)
+        self.assertEqual(self.mails(self.ann, "Changed"), [])
 
 
 class Outage(NoticeCase):

@@ -162,20 +162,17 @@ TEST_CASE_FIXTURE(Life, "only an edit that concerns sold tickets is followed up"
   CHECK(state.notice->before.starts_at == details.starts_at);
 }
 
-TEST_CASE_FIXTURE(Life, "a missed edit is announced once, also after another follow-up") {
+TEST_CASE_FIXTURE(Life,
+                  "a missed edit is announced with its own time, also after another follow-up") {
   REQUIRE(run(Show::MoveTo{seller}));
   REQUIRE(run(Show::MoveTo{seller, Show::Stage::stopped, /*follows_up=*/true}));
   const Show::State stopped = state;
-  REQUIRE(run(Show::CatchUp{}));
-  CHECK(state == stopped);
 
   const Show::CatchUp missed{Show::MissedEdit{5, details.moved_to(7).occasion()}};
   REQUIRE(run(missed));
   CHECK(state.details == stopped.details);
   CHECK(state.notice.value().at > stopped.follow_up_at.value());
   CHECK(state.notice.value().edited_at.value() == 5);
-  REQUIRE(run(missed));
-  CHECK(state.version == stopped.version + 1);
 }
 
 TEST_CASE_FIXTURE(Life, "a show ends after it starts, and its doors open no later than that") {

@@ -1,5 +1,6 @@
 #include "actors/market/admission/admission_lists.hpp"
 
+#include "actors/market/admission/missed_takedowns.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/listings/hidden_listings.hpp"
@@ -114,6 +115,19 @@ struct ShowTakedowns {
   }
 };
 
+struct MissedTakedowns {
+  static constexpr QueryId id = QueryNumber::missed_takedowns;
+  using Item = OrderRow;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return paged(node.runtime().lists, page);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    return read_missed_takedowns(node.journal(), page, scan);
+  }
+};
+
 }  // namespace
 }  // namespace admission_query
 
@@ -122,6 +136,7 @@ AdmissionLists::AdmissionLists(RemoteQueries& queries, const ListReaders& reader
   define_list<admission_query::SoldTickets>(queries, readers);
   define_list<admission_query::Takedowns>(queries, readers);
   define_list<admission_query::ShowTakedowns>(queries, readers);
+  define_list<admission_query::MissedTakedowns>(queries, readers);
 }
 
 void AdmissionLists::tickets(TicketSelection selection, PageRequest page,
@@ -136,6 +151,10 @@ void AdmissionLists::takedowns(Takedown kind, PageRequest page,
     return run_list(queries_, readers_, admission_query::ShowTakedowns{std::move(page)},
                     std::move(done));
   run_list(queries_, readers_, admission_query::Takedowns{std::move(page)}, std::move(done));
+}
+
+void AdmissionLists::missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) const {
+  run_list(queries_, readers_, admission_query::MissedTakedowns{std::move(page)}, std::move(done));
 }
 
 }  // namespace usher

@@ -14,6 +14,7 @@ class AdmissionLists {
   enum class Takedown { ticket, show };
   // A show is given as a ticket id with its bytes, as hidden_listings.hpp keeps it.
   void takedowns(Takedown kind, PageRequest page, Callback<Page<TicketId>> done) const;
+  void missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) const;
 
  private:
   RemoteQueries& queries_;

@@ -193,6 +193,7 @@ class Service final : public AdmissionService {
       if (!hold || hold->sold) return done(ticket);
       const auto cancel = [=, this, order = hold->order](const Seen<Order>& live) {
         Order::Command end = Order::EndHold{/*by_operator=*/true};
+        // tell_of_missed_takedowns() then mails the buyer after the upgrade.
         if (!all_nodes_read(end)) end = Order::Cancel{live.state->buyer};
         market_.orders.ask(order, std::move(end), {deadline, {}},
                            [ticket, done](const Answered<Seen<Order>>& ended) {
@@ -205,6 +206,10 @@ class Service final : public AdmissionService {
     };
     market_.tickets.ask(id, Ticket::TakeDown{}, {deadline, {}},
                         on_success<Seen<Ticket>>(done, then));
+  }
+
+  void missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) override {
+    lists_.missed_takedowns(std::move(page), std::move(done));
   }
 
   void refresh_takedowns(Callback<std::monostate> done) override {

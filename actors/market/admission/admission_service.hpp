@@ -69,6 +69,8 @@ class AdmissionService {
 
   // Also cancels the ticket's unpaid order, unless a payment is in flight.
   virtual void take_down(TicketId ticket, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
+  // The orders that a takedown ended below cluster version 13. It is paged like tickets().
+  virtual void missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) = 0;
   // Brings hidden_listings.hpp up to date with the shards that this node does not store.
   virtual void refresh_takedowns(Callback<std::monostate> done) = 0;
 };

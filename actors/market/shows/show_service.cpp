@@ -10,6 +10,7 @@
 #include "actors/market/search/query.hpp"
 #include "actors/market/search/show_entry.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/shows/missed_edits.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
@@ -156,6 +157,20 @@ struct Tickets {
   }
 };
 
+struct Missed {
+  static constexpr QueryId id = QueryNumber::missed_edits;
+  using Item = MissedEdits;
+  TimeMs now = 0;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return paged(bulk_queue(node), page);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    return read_missed_edits(node.journal(), now, page, scan);
+  }
+};
+
 struct PlanPiece {
   static constexpr QueryId id = QueryNumber::plan_piece;
   using Item = std::string;
@@ -220,7 +235,7 @@ void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers) {
   using namespace show_query;
-  define_lists<Search, OfSeller, Tickets, PlanPiece, Picture>(queries, readers);
+  define_lists<Search, OfSeller, Tickets, Missed, PlanPiece, Picture>(queries, readers);
 }
 
 void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
@@ -260,6 +275,11 @@ void ShowService::shows_of(UserId seller, PageRequest page, Callback<Page<ShowRo
 
 void ShowService::tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const {
   run_list(queries_, readers_, show_query::Tickets{id, std::move(page)}, std::move(done));
+}
+
+void ShowService::missed_edits(TimeMs now, PageRequest page,
+                               Callback<Page<MissedEdits>> done) const {
+  run_list(queries_, readers_, show_query::Missed{now, std::move(page)}, std::move(done));
 }
 
 void ShowService::picture_files(StoredPicture picture, Callback<PictureFiles> done) const {

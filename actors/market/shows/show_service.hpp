@@ -31,6 +31,12 @@ struct ShowSearch {
   PageRequest page;
 };
 
+struct MissedEdits {
+  ShowId show;
+  Version version = 0;
+  Show::CatchUp catch_up;
+};
+
 class ShowService {
  public:
   // Defines the queries. Both arguments must outlive this object.
@@ -48,6 +54,9 @@ class ShowService {
   void shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const;
   // The tickets that were ever held, by place.
   void tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const;
+  // The shows that are not over, and whose tickets have missed a change. `page.limit` counts the
+  // shows that are examined.
+  void missed_edits(TimeMs now, PageRequest page, Callback<Page<MissedEdits>> done) const;
   void picture_files(StoredPicture picture, Callback<PictureFiles> done) const;
   // For decode_plan(). Empty for a show without seats.
   void plan_bytes(ShowId id, const Show::StoredPlan& plan, Callback<std::string> done) const;

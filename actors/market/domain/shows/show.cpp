@@ -273,8 +273,7 @@ Outcome handle(const Show::State& show, const Show::SetPicture& wanted, TimeMs) 
 }
 
 Outcome handle(const Show::State& show, const Show::CatchUp& missed, TimeMs now) {
-  const bool is_done = missed.notice ? show.notice.has_value() : show.follow_up_at.has_value();
-  if (is_done || !show.is_listed()) return Events{};
+  if (!show.is_listed()) return Events{};
   return Events{Show::Edited{show.details, show.categories, now, true, {}, missed.notice}};
 }
 

@@ -231,8 +231,8 @@ struct Show {
     PictureFiles files;
     bool operator==(const SetPicture&) const = default;
   };
-  // Starts the follow-up of edits that were made below cluster version 13, unless a later change
-  // has done so. It is recorded as an edit that changes no details.
+  // Starts the follow-up of changes that were made below cluster version 13. It is recorded as an
+  // edit that changes no details. Send it for the version at which they were found.
   struct CatchUp {
     static constexpr std::uint16_t since = 13;
     std::optional<MissedEdit> notice;

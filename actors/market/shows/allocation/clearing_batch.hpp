@@ -43,10 +43,7 @@ class ClearingBatch {
   using TicketState = std::shared_ptr<const Ticket::State>;
 
   // What the holders of orders without books were not told.
-  struct Missed {
-    std::map<MailId, Mail::Queue> mail;
-    std::optional<Show::CatchUp> edits;
-  };
+  using MissedMail = std::map<MailId, Mail::Queue>;
 
   void include(const OrderId& id);
   void acquire_then(void (ClearingBatch::*step)());
@@ -94,7 +91,7 @@ class ClearingBatch {
   TimeMs now_ = 0;
   std::set<TicketId> tickets_;
   std::set<OrderId> orders_;
-  Missed missed_;
+  MissedMail missed_;
 };
 
 }  // namespace usher

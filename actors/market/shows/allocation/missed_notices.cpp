@@ -1,41 +1,19 @@
-// Below cluster version 13, release 0.3.0 must be able to read the journal, so it stores neither
-// the newer kinds of mail nor a show's follow-up. The clearing that opens an order's books finds in
-// the histories what holders were not told, and commits it in the same append.
+// Below cluster version 13, release 0.3.0 must be able to read the journal, so it cannot store the
+// newer kinds of mail. The clearing that opens an order's books finds in its tickets' histories
+// what their holders were not told, and commits it in the same append.
 #include <caf/event_based_actor.hpp>
 #include <functional>
 #include <memory>
 #include <utility>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/shard_reads.hpp"
 #include "actors/market/core/staged_mail.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/shows/allocation/clearing_batch.hpp"
-#include "actors/market/shows/show_hosting.hpp"
-#include "actors/runtime/shard_map.hpp"
 
 namespace usher {
 namespace {
-
-// Calls visit(before, event, after) for each event but the first. False if one cannot be read.
-template <class A, class Visit>
-bool visit_changes(const Journal& journal, const typename A::Key& id, Visit visit) {
-  constexpr std::size_t page_records = 32;  // a show's records can be large
-  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(id.slot());
-  std::optional<typename A::State> state;
-  for (Version version = 0;; version += page_records) {
-    const auto records = journal.read_stream(shard, stream_of(id), version, page_records);
-    if (!records) return false;
-    for (const Record& record : *records) {
-      const auto event = decode_event<A>(record.type, record.schema, record.payload);
-      if (!event) return false;
-      auto after = A::evolve(state ? &*state : nullptr, *event);
-      if (state) visit(*state, *event, after);
-      state = std::move(after);
-    }
-    if (records->size() < page_records) return true;
-  }
-}
 
 // A withdrawn offer is no news once its holder has used, passed on or offered the ticket again.
 Answered<std::optional<MailRequest>> last_notice_of_sale(const Journal& journal,
@@ -83,23 +61,6 @@ Answered<std::vector<MailRequest>> read_missed_mail(const Journal& journal, cons
   return missed;
 }
 
-Answered<std::optional<Show::CatchUp>> read_missed_edits(const Journal& journal, const ShowId& id) {
-  std::optional<Show::CatchUp> missed;
-  const auto visit = [&](const Show::State& before, const Show::Event& event,
-                         const Show::State& after) {
-    const auto* edit = std::get_if<Show::Edited>(&event);
-    if (!edit || edit->follows_up || !before.was_published ||
-        !concerns_tickets(before.details, after.details))
-      return;
-    if (!missed) missed.emplace();
-    if (before.details.occasion() != after.details.occasion())
-      missed->notice =
-          Show::MissedEdit{edit->at, (missed->notice ? after : before).details.occasion()};
-  };
-  if (!visit_changes<Show>(journal, id, visit)) return failed_with(Failure::unavailable);
-  return missed;
-}
-
 }  // namespace
 
 void ClearingBatch::include_missed_notices() {
@@ -107,32 +68,27 @@ void ClearingBatch::include_missed_notices() {
   std::map<OrderId, OrderState> unopened;
   for (const OrderId& id : orders_)
     if (const OrderState found = order(id); found && !has_books(*found)) unopened[id] = found;
-  if (unopened.empty() || (stock_ && now >= stock_->inventory.show().details.occasion().end()))
+  const bool sends_mail = runtime_.options.attaches;
+  if (unopened.empty() || !sends_mail ||
+      (stock_ && now >= stock_->inventory.show().details.occasion().end()))
     return clear_and_commit();
-  if (!runtime_.options.attaches) unopened.clear();  // mail is off
-  // A batch that fails discards the stock, and with it this mark.
-  const bool reads_show = stock_ != nullptr && !std::exchange(stock_->has_caught_up, true);
 
-  const auto missed = std::make_shared<Missed>();
-  Job job{[missed, unopened, reads_show, now, show = clearer_, &journal = runtime_.journal] {
+  const auto missed = std::make_shared<MissedMail>();
+  Job job{[missed, unopened, now, &journal = runtime_.journal] {
     for (const auto& [id, state] : unopened) {
       const auto requests = read_missed_mail(journal, id, *state);
       if (!requests) return caf::make_message(false);
       for (const MailRequest& request : *requests) {
         const auto origin = std::hash<std::string>{}(id.hex() + request.about);
-        missed->mail[MailId::mint(now, id.slot(), origin)] = {request, {}, id};
+        (*missed)[MailId::mint(now, id.slot(), origin)] = {request, {}, id};
       }
     }
-    if (!reads_show) return caf::make_message(true);
-    const auto edits = read_missed_edits(journal, show);
-    if (edits) missed->edits = *edits;
-    return caf::make_message(edits.has_value());
+    return caf::make_message(true);
   }};
   const auto include_all = [this, missed](bool is_read) {
     if (!is_read) return fail(Failure::unavailable);
     missed_ = std::move(*missed);
-    for (const auto& [id, queue] : missed_.mail) include_new_mail(transaction_, id);
-    if (missed_.edits) transaction_.include<Show>(clearer_);
+    for (const auto& [id, queue] : missed_) include_new_mail(transaction_, id);
     acquire_then(&ClearingBatch::clear_and_commit);
   };
   coordinator_->request(runtime_.duty, caf::infinite, std::move(job))
@@ -140,7 +96,7 @@ void ClearingBatch::include_missed_notices() {
 }
 
 void ClearingBatch::stage_missed_notices() {
-  for (const auto& [id, queue] : missed_.mail) {
+  for (const auto& [id, queue] : missed_) {
     // This clearing may have made the ticket valid again, after a win on appeal.
     const TicketId about = TicketId::parse(queue.request.about).value();
     const bool is_valid = tickets_.contains(about) && ticket(about)->valid_code() &&
@@ -148,7 +104,6 @@ void ClearingBatch::stage_missed_notices() {
     if (queue.request.kind != MailKind::ticket_voided || !is_valid)
       stage_mail(transaction_, id, queue, now_);
   }
-  if (missed_.edits) static_cast<void>(transaction_.stage<Show>(clearer_, *missed_.edits, now_));
 }
 
 }  // namespace usher

@@ -2,28 +2,10 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/core/shard_reads.hpp"
 #include "actors/market/shows/show_hosting.hpp"
-#include "actors/runtime/projections/page_of_rows.hpp"
-#include "actors/runtime/shard_map.hpp"
 
 namespace usher {
-namespace {
-
-template <class A, class Visit>
-bool visit_show_rows(const Journal& journal, const ShowId& show, View view, std::string prefix,
-                     Visit visit) {
-  const ShardSet shards{ShardMap{journal.shard_count()}.shard_of(show.slot())};
-  RowQuery query;
-  query.shards = &shards;  // fails if the shard has moved away
-  query.view = static_cast<std::uint8_t>(view);
-  query.prefix = std::move(prefix);
-  const auto take = [&](const Row&, const RowState<A>& found) { visit(found.key, found.state); };
-  return read_page_of<A>(
-             journal, query, [] { return false; }, take)
-      .has_value();
-}
-
-}  // namespace
 
 Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber shard,
                                             const ShowId& id, std::shared_ptr<Stock> known) {
@@ -57,8 +39,10 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
     else if (stock->inventory.held_until(OrderId{key.bytes()}))
       stock->waiting.note_offer({key, waiter.wish});
   };
-  if (!visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket) ||
-      !visit_show_rows<Waiter>(journal, id, View::waiters_by_show, raw_key(id), add_waiter) ||
+  if (!visit_slot_rows<Ticket>(journal, id.slot(), View::tickets_by_show, show_prefix(id),
+                               add_ticket) ||
+      !visit_slot_rows<Waiter>(journal, id.slot(), View::waiters_by_show, raw_key(id),
+                               add_waiter) ||
       !are_orders_read)
     return failed_with(Failure::unavailable);
   return stock;

@@ -30,7 +30,6 @@ struct Stock {
   std::uint64_t called_off = 0;  // of a cancelled show: the places below this are done
   SaleProgress::State progress;  // as stored
   FollowUp follow_up;
-  bool has_caught_up = false;  // the show's history was searched for edits without a follow-up
 
   [[nodiscard]] std::size_t bytes() const { return inventory.bytes() + waiting.bytes(); }
 };

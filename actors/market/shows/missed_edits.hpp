@@ -1,0 +1,23 @@
+// Below cluster version 13, a change of a show starts no follow-up, so its tickets and their
+// holders miss it. The show's history tells which changes those are.
+#pragma once
+
+#include <variant>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/shows/show_service.hpp"
+
+namespace usher {
+
+class Journal;
+class ShardScan;
+
+// The reader of ShowService::missed_edits. It blocks on the disk.
+[[nodiscard]] Answered<Page<MissedEdits>> read_missed_edits(const Journal& journal, TimeMs now,
+                                                            const PageRequest& page,
+                                                            const ShardScan& scan);
+
+// Starts the missing follow-ups. It can be interrupted and repeated.
+Task<std::monostate> catch_up_shows(Invocation call);
+
+}  // namespace usher
