@@ -215,6 +215,8 @@ class DirectTransfers(Refunding):
         self.resell(resold, self.ann, self.ben, 60)
         self.charge_back(resold)
         self.assertIn("57.00 USD", self.only_mail(self.ann, "Payout taken back").text)
+        self.assertIn("stays with its new holder",
+                      self.only_mail(self.ann, "Your payment was charged back").text)
 
 
 class Races(Refunding):

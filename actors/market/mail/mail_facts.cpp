@@ -69,6 +69,8 @@ OrderNow order_now(const Order::State& order) {
     return claimed_back(each) > order.total().minor;
   });
   now.is_unpaid = order.status != Order::Status::complete;
+  now.has_resold = std::ranges::any_of(
+      order.resold, [&](const TicketResale& each) { return !is_forfeited(order, each.ticket); });
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
       if (is_forfeited(order, item.ticket)) ++now.places;

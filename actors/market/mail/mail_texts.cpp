@@ -257,6 +257,14 @@ class Letter {
     return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
+  [[nodiscard]] MailText buyers_chargeback() const {
+    std::string text =
+        line("Your bank has taken back {amount} of your payment for \"{name}\".") + validity_line();
+    if (details_.order.has_resold && !details_.order.is_called_off)
+      text += line("A ticket that was resold stays with its new holder.");
+    return {say("Your payment was charged back: {title}"), text + order_link()};
+  }
+
   [[nodiscard]] MailText reversal() const {
     if (!request_.about.empty())
       return {say("Payout taken back: {title}"),
@@ -397,9 +405,7 @@ MailText Letter::text() const {
     case MailKind::payout_reversed:
       return reversal();
     case MailKind::charged_back:
-      return {say("Your payment was charged back: {title}"),
-              line("Your bank has taken back {amount} of your payment for \"{name}\".") +
-                  validity_line() + order_link()};
+      return buyers_chargeback();
     case MailKind::show_cancelled:
       return cancellation();
     case MailKind::resale_cancelled:

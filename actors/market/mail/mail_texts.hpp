@@ -30,6 +30,7 @@ struct OrderNow {
   bool has_new_codes = false;      // since its address was corrected
   bool is_lost = false;            // by a restore
   bool is_unpaid = false;
+  bool has_resold = false;
 };
 
 struct MailDetails {

@@ -7,9 +7,10 @@ export const totalOf = (order: Order): number => order.total ?? order.ticket.pri
 export const hasNoTicketLeft = ({ ticketStatus, tickets = [] }: Order): boolean =>
   ticketStatus !== undefined && !tickets.some(({ status }) => status === 'valid');
 
-export function lossOf({ showCancelled, ticketStatus }: Order): { title: string; body: string } {
+export function lossOf({ showCancelled, ticketStatus, tickets = [] }: Order): { title: string; body: string } {
   if (showCancelled) return { title: t`The show is cancelled`, body: t`Anything you paid goes back to you.` };
-  return ticketStatus === 'resold' ? { title: t`Resold`, body: t`Your code is no longer valid.` } : { title: t`This ticket is no longer valid`, body: t`It was given back, refunded, charged back or voided.` };
+  const isAllResold = ticketStatus === 'resold' && tickets.every(({ status }) => status === 'resold');
+  return isAllResold ? { title: t`Resold`, body: t`Your code is no longer valid.` } : { title: t`This ticket is no longer valid`, body: t`It was given back, refunded, charged back or voided.` };
 }
 
 /** Then the show has no page. Only a takedown leaves a show without a venue. */
