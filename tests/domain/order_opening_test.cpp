@@ -72,11 +72,11 @@ TEST_CASE("a dispute that was stored as won can be lost, but not by a late repor
   SUBCASE("with one") { closed.answer_by = 5 * hour_ms; }
   sale.run(Order::Observe{payment(1), Endpoint::list_disputes, DisputesReport{{closed}}});
   sale.run(Order::OpenBooks{UserId{"seller"}});
-  sale.now += 600'000;
   sale.dispute_is(Dispute::Status::lost, 10'000);
   CHECK(sale.posted[receivable] == 0);
-  sale.now += 1;
-  sale.dispute_is(Dispute::Status::lost, 10'000);
+  Dispute read_again = sale.paid().disputes.at(0);
+  read_again.status = Dispute::Status::lost;
+  sale.run(Order::Observe{payment(1), Endpoint::list_disputes, DisputesReport{{read_again}}});
   CHECK(sale.posted[receivable] == 9'500);
   CHECK(sale.order.returns.size() == 1);
 }

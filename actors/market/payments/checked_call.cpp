@@ -110,6 +110,17 @@ GatewayReply validated_reply(PaymentGateway& gateway, const Order::GatewayCall& 
   return reply;
 }
 
+// Shows the order which wins it had recorded before the call, so that the report cannot be older.
+void mark_known_wins(GatewayReply& reply, const Order::Payment& payment) {
+  auto* listed = std::get_if<DisputesReport>(std::get_if<GatewayReport>(&reply));
+  if (!listed) return;
+  for (Dispute& dispute : listed->disputes) {
+    const auto known = std::ranges::find(payment.disputes, dispute.reference, &Dispute::reference);
+    const bool was_won = known != payment.disputes.end() && known->status == Dispute::Status::won;
+    dispute.changed_at = was_won ? known->changed_at : 0;
+  }
+}
+
 // An order could not be told of them.
 void drop_added_fields(GatewayReply& reply) {
   auto* report = std::get_if<GatewayReport>(&reply);
@@ -125,6 +136,7 @@ GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& cal
                           MarketGauges& gauges,
                           const std::function<void(const std::string&)>& log) {
   GatewayReply reply = validated_reply(gateway, call);
+  mark_known_wins(reply, call.payment);
   if (!all_nodes_read_release_0_4()) drop_added_fields(reply);
   const auto note = [&](std::atomic<std::uint64_t>& counter, const std::string& what) {
     ++counter;

@@ -172,6 +172,17 @@ TEST_CASE_FIXTURE(Shop, "the webhook of a refund may come before that of its pay
   CHECK(sync(at, SyncTopic::refunds).value().state->find_return(listed));
 }
 
+TEST_CASE_FIXTURE(Shop, "an inquiry that was closed can still be lost") {
+  open();
+  REQUIRE(pay("pm_visa"));
+  decide_dispute(Dispute::Status::inquiry);
+  decide_dispute(Dispute::Status::won);
+  CHECK(ticket(listed).valid_code());
+  decide_dispute(Dispute::Status::lost);
+  CHECK(order().amounts().charged_back == price);
+  CHECK_FALSE(ticket(listed).valid_code());
+}
+
 TEST_CASE("a node that leads no shard can tell that the shop was not restored") {
   Shop shop{3};
   shop.options.shard_count = 1;

@@ -86,15 +86,15 @@ void observe_refusal(OrderChange& change, const RefundId& id, const RefusalRepor
 }
 
 // An inquiry that was closed can still become a dispute, and release 0.3.0 took every prevented
-// dispute as won. A late report of the gateway looks the same, so a win is corrected only with a
-// later deadline, or once no report can be that late.
-bool supersedes(const Dispute& report, const Dispute& known, TimeMs now) {
-  constexpr DurationMs report_delay_ms_max = 10 * DurationMs{60'000};
+// dispute as won. A late report of the gateway looks the same. So a win is corrected only by a
+// report that was requested after it, which repeats its `changed_at`, or by one with a later
+// deadline.
+bool supersedes(const Dispute& report, const Dispute& known) {
   if (report.status > known.status) return true;
   if (report.status == known.status) return known.has_new_deadline(report.answer_by);
-  if (known.status != Dispute::Status::won) return false;
-  if (known.answer_by && report.answer_by.value_or(0) > *known.answer_by) return true;
-  return now - known.changed_at > report_delay_ms_max;
+  return known.status == Dispute::Status::won &&
+         (report.changed_at == known.changed_at ||
+          (known.answer_by && report.answer_by.value_or(0) > *known.answer_by));
 }
 
 void observe_dispute(OrderChange& change, Dispute report) {
@@ -102,8 +102,8 @@ void observe_dispute(OrderChange& change, Dispute report) {
   const auto known = std::find_if(disputes.begin(), disputes.end(), [&](const Dispute& dispute) {
     return dispute.reference == report.reference;
   });
-  const bool is_news = known == disputes.end() ? disputes.size() < reported_records_max
-                                               : supersedes(report, *known, change.now());
+  const bool is_news =
+      known == disputes.end() ? disputes.size() < reported_records_max : supersedes(report, *known);
   if (known != disputes.end() && !report.answer_by) report.answer_by = known->answer_by;
   report.changed_at = change.now();
   if (is_news) change.record<Order::DisputeChanged>(std::move(report));
