@@ -26,6 +26,7 @@ class PinnedShop(LedgerShop):
     def let_days_pass(self, days):
         """From the next restart on."""
         self.program.environment = {"LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
+                                    "ASAN_OPTIONS": "verify_asan_link_order=0",
                                     "USHER_TEST_CLOCK_AHEAD_S": str(days * 86_400)}
 
     def upgrade(self):
