@@ -19,14 +19,19 @@ const std::string of_another = "Mv4tY7rQe2NzC9hUl6Sd";
 NewRecord erasable(const std::string& payload) { return {7, erasable_flag | 1, payload}; }
 const NewRecord erasing{8, erasing_flag | 1, "closed"};
 
+// A flush or a compaction can move the text to a new file during the search, which then starts
+// again.
 bool is_in_files(const std::filesystem::path& folder, const std::string& text) {
-  for (const auto& [name, bytes] : files(folder)) {
-    if (bytes == 0) continue;
-    std::ifstream in{name, std::ios::binary};
-    if (std::string{std::istreambuf_iterator<char>{in}, {}}.find(text) != std::string::npos)
-      return true;
+  for (;;) {
+    const auto listed = files(folder);
+    for (const auto& [name, bytes] : listed) {
+      if (bytes == 0) continue;
+      std::ifstream in{name, std::ios::binary};
+      if (std::string{std::istreambuf_iterator<char>{in}, {}}.find(text) != std::string::npos)
+        return true;
+    }
+    if (files(folder) == listed) return false;
   }
-  return false;
 }
 
 struct ErasureSpec : JournalOn<DiskPlace> {

@@ -10,6 +10,7 @@ from call import content
 from cases import case_of
 from operations import WRITES
 from route_case import RouteCase, eventually
+from traces import contents_of
 
 CLUSTER = ("addNode removeNode drainNode undrainNode replaceNode setReplicas balanceLeads "
            "unbalanceLeads moveShard unmoveShard forceNode")
@@ -130,11 +131,7 @@ def secrets_of(call, answer):
 def stored_bytes(shop):
     """The data directory. New records are in write-ahead logs, which are not compressed."""
     block, header, parts = 32768, 7, []
-    for file in (shop.folder / "data").rglob("*"):
-        try:
-            data = file.read_bytes()
-        except (IsADirectoryError, FileNotFoundError):
-            continue
+    for file, data in contents_of(shop.folder / "data").items():
         if file.suffix == ".log":  # join the records that cross a block's end
             data = b"".join(data[at + header:at + block] for at in range(0, len(data), block))
         parts.append(data)

@@ -5,6 +5,7 @@ import unittest
 from person import PASSWORD
 from program import eventually
 from shared_shop import SharedShop
+from traces import files_with
 
 
 class Addresses(SharedShop):
@@ -69,11 +70,7 @@ class Addresses(SharedShop):
         self.move(leaver, other)
 
         def is_stored():
-            try:
-                return any(re.search(b"zqxjkv|wvzqjx", path.read_bytes())
-                           for path in (self.program.folder / "data").rglob("*") if path.is_file())
-            except FileNotFoundError:  # a compaction is under way
-                return True
+            return files_with(self.program.folder / "data", b"zqxjkv", b"wvzqjx")
 
         self.assertTrue(is_stored())
         leaver.close_account()
