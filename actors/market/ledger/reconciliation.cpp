@@ -99,21 +99,18 @@ struct PaymentComparison {
   }
 
   void check_dispute(const GatewayRecord& record) const {
-    for (const Dispute& dispute : payment.disputes) {
-      if (dispute.reference != record.id) continue;
-      // The money stays withdrawn during an appeal.
-      const bool is_appealed =
-          dispute.status == Dispute::Status::lost && record.dispute_status == Dispute::Status::open;
-      if ((dispute.status != record.dispute_status && !is_appealed) ||
-          dispute.amount != record.amount)
-        report("dispute_mismatch", record.id,
-               "the dispute has another status or amount at the gateway");
-      else if (payment.books && dispute.has_new_deadline(record.answer_by))
-        report("dispute_mismatch", record.id, "the dispute's deadline is not in the journal");
-      return;
-    }
-    report("dispute_mismatch", record.id,
-           "a dispute over " + scope.text(record.amount) + " is not in the journal");
+    const Dispute* known = payment.find_dispute(record.id);
+    if (!known)
+      return report("dispute_mismatch", record.id,
+                    "a dispute over " + scope.text(record.amount) + " is not in the journal");
+    // The money stays withdrawn during an appeal.
+    const bool is_appealed =
+        known->status == Dispute::Status::lost && record.dispute_status == Dispute::Status::open;
+    if ((known->status != record.dispute_status && !is_appealed) || known->amount != record.amount)
+      report("dispute_mismatch", record.id,
+             "the dispute has another status or amount at the gateway");
+    else if (payment.books && known->has_new_deadline(record.answer_by))
+      report("dispute_mismatch", record.id, "the dispute's deadline is not in the journal");
   }
 
   // With books, a reversal that has yet to happen is a recorded debt and no difference.

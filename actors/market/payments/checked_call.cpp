@@ -115,9 +115,8 @@ void mark_known_wins(GatewayReply& reply, const Order::Payment& payment) {
   auto* listed = std::get_if<DisputesReport>(std::get_if<GatewayReport>(&reply));
   if (!listed) return;
   for (Dispute& dispute : listed->disputes) {
-    const auto known = std::ranges::find(payment.disputes, dispute.reference, &Dispute::reference);
-    const bool was_won = known != payment.disputes.end() && known->status == Dispute::Status::won;
-    dispute.changed_at = was_won ? known->changed_at : 0;
+    const Dispute* known = payment.find_dispute(dispute.reference);
+    dispute.changed_at = known && known->status == Dispute::Status::won ? known->changed_at : 0;
   }
 }
 

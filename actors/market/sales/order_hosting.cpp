@@ -182,9 +182,8 @@ void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& bef
 }
 
 bool was_lost(const Order::Payment& earlier, const Dispute& dispute) {
-  return std::ranges::any_of(earlier.disputes, [&](const Dispute& each) {
-    return each.reference == dispute.reference && each.status == Dispute::Status::lost;
-  });
+  const Dispute* known = earlier.find_dispute(dispute.reference);
+  return known != nullptr && known->status == Dispute::Status::lost;
 }
 
 // The buyer hears of a chargeback, and the payee of the reversal of a direct transfer. A

@@ -209,8 +209,8 @@ struct Order {
     UserId payee;
     bool has_broken_chain = false;            // a resale of one of its tickets went wrong
     AddedField<TicketId, 13> forfeited = {};  // see Books
-    AddedField<bool, 13> needs_clearing =
-        {};  // true or empty: this clearing lacks some of its tickets
+    // True if this clearing lacks some of the order's tickets, and otherwise empty.
+    AddedField<bool, 13> needs_clearing = {};
     bool operator==(const OpenBooks&) const = default;
   };
   // The next five come only from the allocator, with the tickets and their other orders locked.
@@ -570,6 +570,7 @@ struct Order {
     [[nodiscard]] bool is_challenged() const;
     [[nodiscard]] bool has_open_intent() const;
     [[nodiscard]] const Refund* find_refund(const RefundId& refund) const;
+    [[nodiscard]] const Dispute* find_dispute(std::string_view reference) const;
     [[nodiscard]] bool has_dispute_in(Dispute::Status wanted) const;
     // Then `detail` is the gateway's name of it, which is nobody's words.
     [[nodiscard]] bool has_charge() const;

@@ -98,13 +98,10 @@ bool supersedes(const Dispute& report, const Dispute& known) {
 }
 
 void observe_dispute(OrderChange& change, Dispute report) {
-  const auto& disputes = change.payment().disputes;
-  const auto known = std::find_if(disputes.begin(), disputes.end(), [&](const Dispute& dispute) {
-    return dispute.reference == report.reference;
-  });
+  const Dispute* known = change.payment().find_dispute(report.reference);
   const bool is_news =
-      known == disputes.end() ? disputes.size() < reported_records_max : supersedes(report, *known);
-  if (known != disputes.end() && !report.answer_by) report.answer_by = known->answer_by;
+      known ? supersedes(report, *known) : change.payment().disputes.size() < reported_records_max;
+  if (known && !report.answer_by) report.answer_by = known->answer_by;
   report.changed_at = change.now();
   if (is_news) change.record<Order::DisputeChanged>(std::move(report));
 }
@@ -530,6 +527,12 @@ bool Order::Payment::has_dispute_in(Dispute::Status wanted) const {
 const Refund* Order::Payment::find_refund(const RefundId& refund) const {
   for (const Refund& each : refunds)
     if (each.id == refund) return &each;
+  return nullptr;
+}
+
+const Dispute* Order::Payment::find_dispute(std::string_view reference) const {
+  for (const Dispute& each : disputes)
+    if (each.reference == reference) return &each;
   return nullptr;
 }
 

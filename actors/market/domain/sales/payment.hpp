@@ -107,7 +107,9 @@ struct Dispute {
   Status status = Status::open;
   Money amount = {};
   std::string reason = {};
-  TimeMs changed_at = 0;  // set by the order
+  // The order sets it. In a report, it is the time of the win that the order had recorded before
+  // the report was requested, or 0.
+  TimeMs changed_at = 0;
   AddedField<TimeMs, 13> answer_by = {};
   bool operator==(const Dispute&) const = default;
 
