@@ -257,6 +257,14 @@ class Letter {
     return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
+  [[nodiscard]] MailText won_dispute() const {
+    return {
+        say("Dispute closed: {title}"),
+        line("The buyer's bank has closed its case about {amount} for \"{name}\", and keeps none "
+             "of that money.\nIf the buyer is owed a refund, it still comes out of the sale.") +
+            order_line() + link(sales_page())};
+  }
+
   [[nodiscard]] MailText buyers_chargeback() const {
     std::string text =
         line("Your bank has taken back {amount} of your payment for \"{name}\".") + validity_line();
@@ -481,6 +489,8 @@ MailText Letter::text() const {
       return dispute();
     case MailKind::dispute_lost:
       return chargeback();
+    case MailKind::dispute_won:
+      return won_dispute();
     case MailKind::payment_returned:
       return {say("Payment returned: {title}"),
               line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "

@@ -54,6 +54,18 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
   mail.add(std::move(request));
 }
 
+// A win is news only to a payee who has been told of the dispute.
+void tell_of_change(MailBatch& mail, const OrderId& id, const Order::State& before,
+                    const Order::DisputeChanged& changed) {
+  const UserId* payee = payee_of(before, changed.payment);
+  if (!payee || payee->text.empty()) return;
+  const Dispute& dispute = changed.dispute;
+  if (dispute.status != Dispute::Status::won)
+    tell_of_dispute(mail, id, before, *payee, dispute);
+  else if (before.find_payment(changed.payment)->find_dispute(dispute.reference))
+    mail.add({MailKind::dispute_won, *payee, id.hex(), before.ticket.title, dispute.amount});
+}
+
 // A payee who has just become known has missed the disputes so far.
 void tell_new_payee(MailBatch& mail, const OrderId& id, const Order::State& before,
                     const Order::State& after) {
@@ -264,8 +276,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   std::uint64_t voided = 0;
   for (const Order::Event& event : events) {
     if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
-      if (const UserId* payee = payee_of(*before, changed->payment))
-        tell_of_dispute(mail, id, *before, *payee, changed->dispute);
+      tell_of_change(mail, id, *before, *changed);
     if (const auto* settled = std::get_if<Order::OperatorSettled>(&event))
       tell_of_verdict(mail, id, *before, *settled);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);

@@ -67,10 +67,12 @@ Story decide_dispute(Shop& shop, Sale& sale) {
                        (dispute.status == open || shop.books.owed_to_buyer(sale) == 0);
   shop.bank.decide_dispute(*sale.payment, is_lost ? lost : won);
   shop.note(sale, is_lost ? "dispute lost" : "dispute won");
-  if (is_lost)
+  if (is_lost) {
     expect_lost_mail(shop, sale);
-  else
+  } else {
     shop.count(dispute.status == lost ? "won on appeal" : "dispute won");
+    ++shop.books.mails[{MailKind::dispute_won, sale.payee, sale.id.hex()}];
+  }
   if (dispute.status == lost && !sale.is_cancelled() && shop.books.owed_to_buyer(sale) > 0)
     shop.count("late win owed to the buyer");
   co_return co_await follow_bank(shop, sale, SyncTopic::disputes);

@@ -172,10 +172,10 @@ Story compare_stranded_tickets(Shop& shop) {
 
 // What people hear about a cancelled show depends on how far the cancellation had come.
 void compare_mail(Shop& shop) {
-  const std::set kinds{MailKind::confirmation, MailKind::transfer_received,
-                       MailKind::voided,       MailKind::resale_undone,
-                       MailKind::dispute_lost, MailKind::ticket_reinstated,
-                       MailKind::seats_moved,  MailKind::charged_back};
+  const std::set kinds{
+      MailKind::confirmation,  MailKind::transfer_received, MailKind::voided,
+      MailKind::resale_undone, MailKind::dispute_lost,      MailKind::ticket_reinstated,
+      MailKind::seats_moved,   MailKind::charged_back,      MailKind::dispute_won};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
     if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];

@@ -259,6 +259,24 @@ test('a payee hears that an inquiry has taken no money', async () => {
   expect(await notice()).toContain('taken no money so far');
 });
 
+test('a payee hears of an appeal that was won, also through the reconciliation after a restore', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const { seller, intent, id } = await Purchase.paid(shop);
+  const notice = async (subject: RegExp) => (await inbox.take(await addressOf({ caller: seller }), subject)).text;
+  const dispute = ledger.openDispute(intent);
+  ledger.closeDispute(dispute, 'lost');
+  await notice(/^Payment charged back/);
+  const restore = await shop.backUp();
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  expect(await notice(/^Dispute closed/)).toContain(`The order is ${id}`);
+  await restore();
+  await recover(shop);
+  expect(await notice(/^Dispute closed/)).toContain('keeps none of that money');
+});
+
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {
   const shop = await openShop();
   const { ledger } = shop.stripe;

@@ -42,7 +42,8 @@ std::string_view name_of(MailKind kind) {
                                 "gift",
                                 "change_address",
                                 "address_notice",
-                                "charged_back"};
+                                "charged_back",
+                                "dispute_won"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -58,10 +58,11 @@ enum class MailKind : std::uint8_t {
   gift,            // `to` is the giver: gift id, title, quantity
   change_address,  // to the new address: until, title (its link's password mark in hex)
   address_notice,  // to the old one
-  // This goes to the user's address again.
+  // These go to the user's address again.
   charged_back,  // to the buyer: order id, title, amount
+  dispute_won,   // to the payee: order id, title, amount
 };
-constexpr MailKind last_of(MailKind) { return MailKind::charged_back; }
+constexpr MailKind last_of(MailKind) { return MailKind::dispute_won; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -78,6 +79,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::charged_back; }
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
          kind == MailKind::ticket_voided || kind == MailKind::charged_back ||
+         kind == MailKind::dispute_won ||
          (kind >= MailKind::resale_undone && kind != MailKind::invitation && kind < MailKind::gift);
 }
 
