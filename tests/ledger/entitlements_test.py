@@ -117,6 +117,23 @@ class WithPayouts:
         self.assertIn("60.00", self.only_mail(self.ann, "Payment charged back").text)
         self.assert_holder(first, self.ann)
 
+    def test_a_reseller_is_told_that_the_proceeds_cover_a_chargeback(self):
+        first = self.buy_listing(self.ann, "laterDispute")
+        second = self.resell(first, self.ann, self.ben, 60)
+        self.charge_back(first)
+        self.assertRegex(self.only_mail(self.ann, "Proceeds withheld").text,
+                         rf"(?s)57\.00 USD.*{second['orderId']}")
+
+    def test_a_resale_that_is_charged_back_too_announces_no_release_of_proceeds(self):
+        first, second = self.resale(first_card="laterDispute", second_card="laterDispute")
+        self.assert_holder(second, self.ben)
+        self.charge_back(first)
+        self.only_mail(self.ann, "Proceeds withheld")
+        self.charge_back(second)
+        self.assert_results(0, 0, 0, 0)
+        self.only_mail(self.ann, "Payment charged back")
+        self.assertEqual(self.mails(self.ann, "Proceeds no longer withheld"), [])
+
     def test_the_reseller_bears_the_chargeback_of_a_used_ticket(self):
         first, second = self.resale(second_card="laterDispute")
         self.assert_holder(second, self.ben)

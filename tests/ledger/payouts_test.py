@@ -100,7 +100,8 @@ class Holding(LedgerShop):
         self.pay_out_show()
         self.assertEqual(self.seller.refund(ticket)["status"], "succeeded")
         self.assertEqual(self.transfers(self.seller), [(190, 95)])
-        self.assertIn("95.00 USD", self.only_mail(self.seller, "Payout taken back").text)
+        self.assertRegex(self.only_mail(self.seller, "Payout taken back").text,
+                         r"(?s)95\.00 USD.*Stripe's transfer is \w+")
         self.assert_results(-100, 0, 95, 5)
 
     def cancel_after_the_payout(self):

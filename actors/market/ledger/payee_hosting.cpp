@@ -24,6 +24,7 @@ void Hosted<Seller>::attach(const AttachContext& context, const SellerId& id,
       if (known.reference == changed->transfer.reference)
         mail.add({.kind = MailKind::payout_reversed,
                   .to = {id.text},
+                  .title = known.reference,
                   .amount = {changed->transfer.reversed.minor - known.reversed.minor}});
   }
 }

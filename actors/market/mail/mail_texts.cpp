@@ -234,7 +234,7 @@ class Letter {
                   "taken no money so far, but this can become a dispute.")
             : say("A buyer has asked their bank to take back {amount} for \"{name}\".\nIf the "
                   "dispute is lost, that amount is deducted from the sale.");
-    return {say("Payment disputed: {title}"),
+    return {request_.is_inquiry ? say("Bank inquiry: {title}") : say("Payment disputed: {title}"),
             news + ' ' +
                 (deadline ? line("Send the shop any evidence of the sale well before {text}.",
                                  language_.time_with_zone(*deadline, "UTC"))
@@ -273,6 +273,28 @@ class Letter {
     return {say("Your payment was charged back: {title}"), text + order_link()};
   }
 
+  [[nodiscard]] MailText reversed_chargeback() const {
+    return {say("Your dispute is closed: {title}"),
+            line("Your bank has closed its case about {amount} for \"{name}\". If it had returned "
+                 "that money to you, it has now reversed that.\nThe order's page shows which "
+                 "tickets are valid, and any refund that you are owed.") +
+                order_link()};
+  }
+
+  [[nodiscard]] MailText withheld_proceeds() const {
+    const std::string end = order_line() + link(sales_page());
+    if (request_.amount == Money{})
+      return {
+          say("Proceeds no longer withheld: {title}"),
+          line("Your proceeds for \"{name}\" no longer cover an earlier purchase of that ticket.") +
+              end};
+    return {say("Proceeds withheld: {title}"),
+            line("You resold a ticket for \"{name}\", and an earlier payment for it has been "
+                 "charged back or refunded.\nIn total, {amount} of your proceeds covers that loss, "
+                 "so you do not keep this amount.") +
+                end};
+  }
+
   [[nodiscard]] MailText reversal() const {
     if (!request_.about.empty())
       return {say("Payout taken back: {title}"),
@@ -286,7 +308,7 @@ class Letter {
             "{amount} of a payout has been taken back from your Stripe account.\nThis happens when "
             "a sale is refunded, charged back or undone after it was paid out. After a technical "
             "fault, a payout may also be held again until it is due and no dispute is open.") +
-            url(sales_page())};
+            line("Stripe's transfer is {name}.") + url(sales_page())};
   }
 
   [[nodiscard]] std::string offer_line() const {
@@ -491,6 +513,10 @@ MailText Letter::text() const {
       return chargeback();
     case MailKind::dispute_won:
       return won_dispute();
+    case MailKind::chargeback_reversed:
+      return reversed_chargeback();
+    case MailKind::proceeds_withheld:
+      return withheld_proceeds();
     case MailKind::payment_returned:
       return {say("Payment returned: {title}"),
               line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "

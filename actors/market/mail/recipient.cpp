@@ -61,8 +61,8 @@ Task<Recipient> lost_payee(Invocation call, UserId user) {
 bool goes_to_seller(MailKind kind) {
   return kind == MailKind::sale || kind == MailKind::sale_lost ||
          kind == MailKind::dispute_opened || kind == MailKind::dispute_lost ||
-         kind == MailKind::dispute_won || kind == MailKind::payout_reversed ||
-         kind == MailKind::invitation;
+         kind == MailKind::dispute_won || kind == MailKind::proceeds_withheld ||
+         kind == MailKind::payout_reversed || kind == MailKind::invitation;
 }
 
 Answered<Recipient> invited(const Organisation::State& organisation, const std::string& id) {

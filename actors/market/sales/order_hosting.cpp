@@ -41,29 +41,18 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const UserId& payee, const Dispute& dispute,
                      AddedField<bool, 13> is_late = {}) {
-  if (dispute.status == Dispute::Status::won || payee.text.empty()) return;
-  const bool is_lost = dispute.status == Dispute::Status::lost;
-  MailRequest request{.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
+  if (payee.text.empty() || (is_late && dispute.status == Dispute::Status::won)) return;
+  MailRequest request{.kind = MailKind::dispute_opened,
                       .to = payee,
                       .about = id.hex(),
                       .title = before.ticket.title,
                       .amount = dispute.amount,
                       .answer_by = dispute.answer_by,
                       .is_late = is_late};
+  if (dispute.status == Dispute::Status::lost) request.kind = MailKind::dispute_lost;
+  if (dispute.status == Dispute::Status::won) request.kind = MailKind::dispute_won;
   if (dispute.status == Dispute::Status::inquiry) request.is_inquiry = true;
   mail.add(std::move(request));
-}
-
-// A win is news only to a payee who has been told of the dispute.
-void tell_of_change(MailBatch& mail, const OrderId& id, const Order::State& before,
-                    const Order::DisputeChanged& changed) {
-  const UserId* payee = payee_of(before, changed.payment);
-  if (!payee || payee->text.empty()) return;
-  const Dispute& dispute = changed.dispute;
-  if (dispute.status != Dispute::Status::won)
-    tell_of_dispute(mail, id, before, *payee, dispute);
-  else if (before.find_payment(changed.payment)->find_dispute(dispute.reference))
-    mail.add({MailKind::dispute_won, *payee, id.hex(), before.ticket.title, dispute.amount});
 }
 
 // A payee who has just become known has missed the disputes so far.
@@ -193,13 +182,14 @@ void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& bef
   }
 }
 
-bool was_lost(const Order::Payment& earlier, const Dispute& dispute) {
-  const Dispute* known = earlier.find_dispute(dispute.reference);
-  return known != nullptr && known->status == Dispute::Status::lost;
+Money withheld_of(const Order::Payment* payment) {
+  if (!payment || !payment->books || !payment->books->resale) return {};
+  return payment->books->resale->withheld;
 }
 
-// The buyer hears of a chargeback, and the payee of the reversal of a direct transfer. A
-// cancellation reverses the transfers of all orders, so it does not mail each one.
+// The buyer hears of a chargeback and of its reversal. The payee hears of proceeds that cover an
+// earlier sale, and of the reversal of a direct transfer. A cancellation changes those for all
+// orders, so it does not mail each one.
 void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::State& before,
                               const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
@@ -212,12 +202,21 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
     if (is_opening) request.is_late = true;
     mail.add(std::move(request));
   };
-  for (const Dispute& dispute : payment->disputes)
-    if (dispute.status == Dispute::Status::lost && !(told && was_lost(*told, dispute)))
+  for (const Dispute& dispute : payment->disputes) {
+    const Dispute* known = told ? told->find_dispute(dispute.reference) : nullptr;
+    const bool was_lost = known != nullptr && known->status == Dispute::Status::lost;
+    if (dispute.status == Dispute::Status::lost && !was_lost)
       add(MailKind::charged_back, order.buyer, dispute.amount);
+    // A win without a history may follow a chargeback that was mailed before a restore.
+    if (dispute.status == Dispute::Status::won && (was_lost || (!known && !is_opening)))
+      add(MailKind::chargeback_reversed, order.buyer, dispute.amount);
+  }
+  if (order.is_called_off) return;
+  // A resale whose own payment has gone back has no proceeds to release.
+  if (withheld_of(payment) != withheld_of(told) && proceeds_of(order) > Money{})
+    add(MailKind::proceeds_withheld, payment->books->payee, withheld_of(payment));
   const Money taken = taken_back_unasked(order, *payment, told);
-  if (taken > Money{} && !order.is_called_off)
-    add(MailKind::payout_reversed, payment->books->payee, taken);
+  if (taken > Money{}) add(MailKind::payout_reversed, payment->books->payee, taken);
 }
 
 void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
@@ -276,7 +275,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   std::uint64_t voided = 0;
   for (const Order::Event& event : events) {
     if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
-      tell_of_change(mail, id, *before, *changed);
+      if (const UserId* payee = payee_of(*before, changed->payment))
+        tell_of_dispute(mail, id, *before, *payee, changed->dispute);
     if (const auto* settled = std::get_if<Order::OperatorSettled>(&event))
       tell_of_verdict(mail, id, *before, *settled);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);

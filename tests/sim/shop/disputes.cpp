@@ -72,6 +72,8 @@ Story decide_dispute(Shop& shop, Sale& sale) {
   } else {
     shop.count(dispute.status == lost ? "won on appeal" : "dispute won");
     ++shop.books.mails[{MailKind::dispute_won, sale.payee, sale.id.hex()}];
+    if (dispute.status == lost)
+      ++shop.books.mails[{MailKind::chargeback_reversed, sale.buyer, sale.id.hex()}];
   }
   if (dispute.status == lost && !sale.is_cancelled() && shop.books.owed_to_buyer(sale) > 0)
     shop.count("late win owed to the buyer");

@@ -172,10 +172,11 @@ Story compare_stranded_tickets(Shop& shop) {
 
 // What people hear about a cancelled show depends on how far the cancellation had come.
 void compare_mail(Shop& shop) {
-  const std::set kinds{
-      MailKind::confirmation,  MailKind::transfer_received, MailKind::voided,
-      MailKind::resale_undone, MailKind::dispute_lost,      MailKind::ticket_reinstated,
-      MailKind::seats_moved,   MailKind::charged_back,      MailKind::dispute_won};
+  const std::set kinds{MailKind::confirmation, MailKind::transfer_received,
+                       MailKind::voided,       MailKind::resale_undone,
+                       MailKind::dispute_lost, MailKind::ticket_reinstated,
+                       MailKind::seats_moved,  MailKind::charged_back,
+                       MailKind::dispute_won,  MailKind::chargeback_reversed};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
     if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];
@@ -185,6 +186,18 @@ void compare_mail(Shop& shop) {
                 "the mail " + std::string{name_of(kind)} + " about " + about +
                     (count > 0 ? " is missing" : " was sent once too often"));
   }
+  for (const auto& [id, sale] : shop.books.sales)
+    for (const Line& line : sale.lines) {
+      const Cents cover = shop.books.cover(sale, line);
+      const auto names_cover = [&](const auto& sent) {
+        const auto& mail = sent.second;
+        return mail.kind == MailKind::proceeds_withheld && mail.to == line.resale->payee &&
+               mail.about == line.resale->id.hex() && mail.amount.minor == cover;
+      };
+      shop.expect(
+          cover <= 0 || std::ranges::any_of(shop.sent_mails, names_cover), "mail",
+          "no reseller was told of the " + std::to_string(cover) + " that cover order " + id.hex());
+    }
 }
 
 void expect_no_reminders(Shop& shop) {

@@ -252,29 +252,37 @@ test('a payee hears that an inquiry has taken no money', async () => {
   const { seller, intent } = await Purchase.paid(shop);
   const restore = await shop.backUp();
   shop.stripe.ledger.openInquiry(intent);
-  const notice = async () => (await inbox.take(await addressOf({ caller: seller }), /^Payment disputed/)).text;
+  const notice = async () => (await inbox.take(await addressOf({ caller: seller }), /^Bank inquiry/)).text;
   expect(await notice()).toContain('taken no money so far');
   await restore();
   await recover(shop);
   expect(await notice()).toContain('taken no money so far');
 });
 
-test('a payee hears of an appeal that was won, also through the reconciliation after a restore', async () => {
+test('everybody hears of an appeal that was won, also through the reconciliation after a restore', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: mail });
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
   const { ledger } = shop.stripe;
-  const { seller, intent, id } = await Purchase.paid(shop);
-  const notice = async (subject: RegExp) => (await inbox.take(await addressOf({ caller: seller }), subject)).text;
-  const dispute = ledger.openDispute(intent);
-  ledger.closeDispute(dispute, 'lost');
-  await notice(/^Payment charged back/);
+  const { first, seller, buy, resell } = await Parties.gather(shop);
+  const sale = await buy(first);
+  const resale = await resell(sale);
+  const notice = async (party: typeof first, subject: RegExp) => (await inbox.take(await addressOf(party), subject)).text;
+  const expectNotices = async () => {
+    expect(await notice(seller, /^Dispute closed/)).toContain(`The order is ${sale.id}`);
+    expect(await notice(first, /^Your dispute is closed/)).toContain(`/orders/${sale.id}`);
+  };
   const restore = await shop.backUp();
+  const dispute = ledger.openDispute(sale.intent);
+  ledger.closeDispute(dispute, 'lost');
+  await notice(first, /^Proceeds withheld/);
   ledger.appealDispute(dispute);
   ledger.closeDispute(dispute, 'won');
-  expect(await notice(/^Dispute closed/)).toContain(`The order is ${id}`);
+  await expectNotices();
+  expect(await notice(first, /^Proceeds no longer withheld/)).toContain(`The order is ${resale.id}`);
+  await expect.poll(() => shop.stripe.webhooks.pending).toBe(0);
   await restore();
   await recover(shop);
-  expect(await notice(/^Dispute closed/)).toContain('keeps none of that money');
+  await expectNotices();
 });
 
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {

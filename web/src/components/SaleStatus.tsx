@@ -11,6 +11,8 @@ import { disputeStates, refundStates } from '@/lib/saleStates';
 const owedReasons = () => ({
   underWay: t`The refund is under way, and has not been sent yet.`,
   awaitsCover: t`It is sent as soon as the seller’s money covers it, or when the operator pays it.`,
+  disputed: t`The payment is disputed, so the refund waits for the bank’s decision.`,
+  chargedBack: t`The card takes no refund after a chargeback. The debt is recorded, and the operator has to pay it in another way.`,
   unsent: t`It could not be sent yet. The debt is recorded, and the operator can see it. The shop will try again.`,
 });
 
@@ -25,9 +27,11 @@ const refundSources = () => ({
 // The shop repeats a refund that failed. Only the latest of its own attempts is of interest.
 const isSuperseded = ({ source, status }: Refund, index: number, all: Refund[]): boolean => source === 'automatic' && status === 'failed' && index < all.length - 1;
 
-function whyOwed({ refunds }: Sale): keyof ReturnType<typeof owedReasons> {
+function whyOwed({ refunds, disputes }: Sale): keyof ReturnType<typeof owedReasons> {
   if (refunds.some(({ awaitsCover }) => awaitsCover)) return 'awaitsCover';
-  return refunds.some(({ status }) => status === 'requested' || status === 'pending') ? 'underWay' : 'unsent';
+  if (refunds.some(({ status }) => status === 'requested' || status === 'pending')) return 'underWay';
+  if (disputes.some(({ status }) => status === 'open')) return 'disputed';
+  return disputes.some(({ status }) => status === 'lost') ? 'chargedBack' : 'unsent';
 }
 
 export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: boolean }): ReactNode {

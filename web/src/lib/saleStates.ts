@@ -6,6 +6,6 @@ export const refundStates = () => ({ requested: t`Refund requested`, pending: t`
 export const disputeStates = () => ({
   inquiry: t`Bank inquiry open`,
   open: t`Dispute open`,
-  won: t`Dispute closed, payment stands`,
+  won: t`Dispute closed, the bank keeps nothing`,
   lost: t`Dispute closed, payment charged back`,
 });

@@ -43,7 +43,9 @@ std::string_view name_of(MailKind kind) {
                                 "change_address",
                                 "address_notice",
                                 "charged_back",
-                                "dispute_won"};
+                                "dispute_won",
+                                "chargeback_reversed",
+                                "proceeds_withheld"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -43,7 +43,7 @@ enum class MailKind : std::uint8_t {
   payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
   voided,             // to the buyer, without a refund: order id, title, quantity
   refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
-  payout_reversed,    // to the payee: amount; also order id and title for a direct transfer
+  payout_reversed,    // to the payee: amount, and order id and title, or the transfer as title
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
   invitation,         // `to` is the organisation: invitation id, title (its name), until
   seats_moved,        // to the holder, with the PDF: order id, title
@@ -59,10 +59,12 @@ enum class MailKind : std::uint8_t {
   change_address,  // to the new address: until, title (its link's password mark in hex)
   address_notice,  // to the old one
   // These go to the user's address again.
-  charged_back,  // to the buyer: order id, title, amount
-  dispute_won,   // to the payee: order id, title, amount
+  charged_back,         // to the buyer: order id, title, amount
+  dispute_won,          // to the payee: order id, title, amount
+  chargeback_reversed,  // to the buyer: order id, title, amount
+  proceeds_withheld,    // to the reseller: order id, title, amount (the total, which may be 0)
 };
-constexpr MailKind last_of(MailKind) { return MailKind::dispute_won; }
+constexpr MailKind last_of(MailKind) { return MailKind::proceeds_withheld; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -78,8 +80,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::dispute_won; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
-         kind == MailKind::ticket_voided || kind == MailKind::charged_back ||
-         kind == MailKind::dispute_won ||
+         kind == MailKind::ticket_voided || kind >= MailKind::charged_back ||
          (kind >= MailKind::resale_undone && kind != MailKind::invitation && kind < MailKind::gift);
 }
 

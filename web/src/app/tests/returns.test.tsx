@@ -31,6 +31,15 @@ test.each<[Partial<Refund>, string]>([
   expect(screen.getByRole('main')).not.toHaveTextContent('Refunded');
 });
 
+test.each([
+  ['open', 'waits for the bank’s decision'],
+  ['lost', 'has to pay it in another way'],
+  ['won', 'The shop will try again'],
+] as const)('a debt is explained when its payment has a dispute that is %s', async (status, why) => {
+  openOrder({ owed: 15, disputes: [{ id: 'dp_1', status, amount: 5 }] });
+  expect((await screen.findByText('$15.00 is still owed to you')).parentElement).toHaveTextContent(why);
+});
+
 test('the shop’s failed attempts are not listed once another one follows', async () => {
   openOrder({ refunded: 20, refunds: [refundOf({}), refundOf({}), refundOf({ status: 'succeeded' })] });
   await screen.findByText('Refunded: $20.00');
