@@ -142,6 +142,10 @@ class UnpaidHolds(NoticeCase):
         told_at_once = self.person()
         told_at_once.reserve(later)
         self.operator.does("DELETE", f"admin/tickets/{later}", reason="fraud")
+        # A mail that is being sent when the node is killed is sent again.
+        self.only_mail(self.ann, "Changed: Ball")
+        for person in (self.ben, told_at_once):
+            self.only_mail(person, "Reservation cancelled")
 
         self.upgrade()
         self.assertIn(f"/orders/{order['id']}",

@@ -201,6 +201,7 @@ class DirectTransfers(Refunding):
         own, operators, last = self.book(self.ann, 3)
         self.seller.refund(own)
         self.operator.refund(operators)
+        self.only_mail(self.seller, "Payout taken back")  # none is sent after the cancellation
         self.cancel_show()
         self.settles_at(lambda: self.ann.refunded(last), 300)
         text = self.only_mail(self.seller, "Payout taken back").text

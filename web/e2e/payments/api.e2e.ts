@@ -323,6 +323,7 @@ describe('refunds and disputes', () => {
     await expect.poll(() => account.balance).toBe(1425);
     shop.stripe.ledger.createRefund({ payment_intent: intent.id, reverse_transfer: true, refund_application_fee: true });
     await expect.poll(sale).toMatchObject({ refunded: 20, net: 0, items: [{ status: 'void' }] });
+    await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
     await expectReconciled(shop);
     expect(account.balance).toBe(0);
   });
@@ -337,6 +338,7 @@ describe('refunds and disputes', () => {
     shop.stripe.ledger.closeDispute(dispute, status);
     await expect.poll(sale).toMatchObject({ net, disputes: [{ status }], items: [{ status: ticket }] });
     await expect.poll(() => account.balance).toBe(net * 100);
+    await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
     await expectReconciled(shop);
   });
 });
@@ -533,6 +535,7 @@ test('every kind of call has the pinned version and parameters that the official
   const abandoned = await Purchase.challenged(shop, { seller });
   await abandoned.cancel();
   await expect.poll(() => [abandoned.intent.status, account.balance, ledger.refunds.size]).toEqual(['canceled', 0, 2]);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
   await expectReconciled(shop);
 
   await shop.restart({ settings: payoutSettings('held') });

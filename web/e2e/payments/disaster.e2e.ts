@@ -77,7 +77,9 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
   await shop.restart();
   await shop.reconcile('--original-stopped');
 
-  const isPaid = async ({ buyer, orderId }: Booking) => (await buyer.call<Order>('GET', `/api/orders/${orderId}`)).body.status === 'complete';
+  const statusOf = async ({ buyer, orderId }: Booking) => (await buyer.call<Order>('GET', `/api/orders/${orderId}`)).body.status;
+  const isPaid = async (booking: Booking) => (await statusOf(booking)) === 'complete';
+  for (const booking of bookings) await expect.poll(() => statusOf(booking)).not.toBe('awaiting:payment');
   for (const booking of bookings) await expect.poll(async () => ledger.spentOn(booking.orderId) - ((await isPaid(booking)) ? 2000 : 0)).toBe(0);
   for (const { pass } of admitted) expect((await scan(pass)).code).toBe('already_admitted');
 

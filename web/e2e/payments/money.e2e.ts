@@ -48,6 +48,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expect.poll(debt).toMatchObject({ owed: 0, payeeDebt: 950, advanced: 950 });
     shop.stripe.ledger.topUp(seller.account, 95000);
     await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
+    await expect.poll(debt).toBeUndefined();
   });
 
   test('the operator’s first refund is paid although the seller has withdrawn', async () => {
@@ -59,6 +60,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expect.poll(debt).toMatchObject({ owed: 0, payeeDebt: 95, advanced: 95 });
     shop.stripe.ledger.topUp(seller.account, 9500);
     await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
+    await expect.poll(debt).toBeUndefined();
   });
 
   test('a resale covers a chargeback of the sale before it, and an appeal gives everything back', async () => {

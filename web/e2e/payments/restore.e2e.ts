@@ -315,7 +315,7 @@ test('a lost payment is refunded although its seller has withdrawn it, and becom
   await restore();
   expect((await recover(shop)).output).toMatch(/it is being refunded \(repaired\)/);
   await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
-  expect(await shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
   await expectBooksAgree(shop);
   shop.stripe.ledger.topUp(account, 1900);
   await expect.poll(async () => [account.balance, await debt()]).toEqual([0, 0]);
@@ -409,6 +409,8 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
 async function settleReturned(shop: Shop, { id, intent }: Pick<Purchase, 'id' | 'intent'>): Promise<void> {
   const { ledger } = shop.stripe;
   for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
+  // The amount is also owed while the refund is still under way.
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: id, refundStatus: 'failed' }]);
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
   await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank transfer' });
   await expect.poll(() => find(ledger.charges, intent.latest_charge).metadata.other_refunds_minor).toBe('2000');
