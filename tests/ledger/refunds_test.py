@@ -182,6 +182,8 @@ class Debts(Refunding):
         self.cancel_show()
         self.settles_at(lambda: self.debts(ticket, "owed"), [[100]])
         self.assertEqual(self.sale(ticket)["refunds"], [])
+        self.assertIn("disputed 100.00 USD of your payment, so your bank decides first",
+                      self.only_mail(self.ann, "Cancelled").text)
 
 
 class WithoutPayouts(Refunding):

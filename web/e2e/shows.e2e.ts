@@ -40,7 +40,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await press(page, 'Import 1,057 seats');
   await sees(page, 'This show has 1,057 seats');
   await press(page, 'Publish');
-  await sees(page, 'Nothing is sold yet');
+  await sees(page, 'No tickets are sold at present');
   const manage = page.url();
 
   await buyer.goto('/shows?q=spring');

@@ -192,12 +192,21 @@ class Letter {
                 order_link()};
   }
 
+  [[nodiscard]] std::string repayment_line() const {
+    if (details_.is_at_counter)
+      return line("Bring paid tickets to the box office to get your money back.");
+    if (request_.amount == Money{})
+      return line("Paid tickets are refunded to the card that bought them.");
+    return line(
+        "You have disputed {amount} of your payment, so your bank decides first. If it returns "
+        "nothing, your card is refunded. If it returns only a part, contact the shop for the "
+        "rest.");
+  }
+
   [[nodiscard]] MailText cancellation() const {
     return {say("Cancelled: {title}"),
             line("\"{name}\" has been cancelled, and its tickets are no longer valid.") +
-                (details_.is_at_counter
-                     ? line("Bring paid tickets to the box office to get your money back.")
-                     : line("Paid tickets are refunded to the card that bought them.")) +
+                repayment_line() +
                 link(details_.is_taken_down ? own_page("/orders") : "/shows/" + request_.about)};
   }
 
@@ -261,7 +270,8 @@ class Letter {
     return {
         say("Dispute closed: {title}"),
         line("The buyer's bank has closed its case about {amount} for \"{name}\", and keeps none "
-             "of that money.\nIf the buyer is owed a refund, it still comes out of the sale.") +
+             "of that money.\nWhatever was deducted for this case is yours again, less any refund "
+             "that the buyer is owed.") +
             order_line() + link(sales_page())};
   }
 
@@ -284,10 +294,10 @@ class Letter {
   [[nodiscard]] MailText withheld_proceeds() const {
     const std::string end = order_line() + link(sales_page());
     if (request_.amount == Money{})
-      return {
-          say("Proceeds no longer withheld: {title}"),
-          line("Your proceeds for \"{name}\" no longer cover an earlier purchase of that ticket.") +
-              end};
+      return {say("Proceeds no longer withheld: {title}"),
+              line("Your proceeds for \"{name}\" are yours again, because they no longer have to "
+                   "cover an earlier purchase of that ticket.") +
+                  end};
     return {say("Proceeds withheld: {title}"),
             line("You resold a ticket for \"{name}\", and an earlier payment for it has been "
                  "charged back or refunded.\nIn total, {amount} of your proceeds covers that loss, "

@@ -41,7 +41,7 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const UserId& payee, const Dispute& dispute,
                      AddedField<bool, 13> is_late = {}) {
-  if (payee.text.empty() || (is_late && dispute.status == Dispute::Status::won)) return;
+  if (payee.text.empty()) return;
   MailRequest request{.kind = MailKind::dispute_opened,
                       .to = payee,
                       .about = id.hex(),
@@ -62,9 +62,12 @@ void tell_new_payee(MailBatch& mail, const OrderId& id, const Order::State& befo
     if (payment.disputes.empty() || payee_of(before, payment.id)) continue;
     const UserId* payee = payee_of(after, payment.id);
     if (!payee) continue;
+    // An old win is news only beside the notice that proceeds were taken back.
+    const bool tells_wins = payment.books || reversed_of(payment) > Money{};
     for (const Dispute& dispute : payment.disputes)
-      tell_of_dispute(mail, id, before, *payee, dispute,
-                      payment.books ? std::nullopt : std::optional{true});
+      if (tells_wins || dispute.status != Dispute::Status::won)
+        tell_of_dispute(mail, id, before, *payee, dispute,
+                        payment.books ? std::nullopt : std::optional{true});
   }
 }
 
@@ -141,11 +144,20 @@ bool has_cash_to_collect(const Order::State& order) {
   return payment && payment->counter() && unsent_debt(order, *payment) != Money{};
 }
 
+MailRequest cancellation_notice(const Order::State& order) {
+  MailRequest notice{MailKind::show_cancelled, order.buyer, order.show.value().id.hex(),
+                     order.ticket.title};
+  if (const Order::Payment* paid = order.captured_payment())
+    for (const Dispute& dispute : paid->disputes)
+      if (dispute.status == Dispute::Status::open || dispute.status == Dispute::Status::lost)
+        notice.amount.minor += dispute.amount.minor;
+  return notice;
+}
+
 // Whoever has no ticket left and paid by card learns of it from the refund.
 void tell_of_cancellation(MailBatch& mail, const Order::State& before, const Order::State& order) {
   const std::string show = order.show->id.hex();
-  if (keeps_a_ticket(before) || has_cash_to_collect(order))
-    mail.add({MailKind::show_cancelled, order.buyer, show, order.ticket.title});
+  if (keeps_a_ticket(before) || has_cash_to_collect(order)) mail.add(cancellation_notice(order));
   const bool was_undone = (!before.returns.empty() && before.returns.front().to_reseller) ||
                           is_forfeiting_resale(before);
   const Order::Payment* paid = before.captured_payment();
@@ -222,7 +234,7 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
 void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
   const std::string& title = order.ticket.title;
   if (order.is_called_off)
-    mail.add({MailKind::show_cancelled, order.buyer, order.show.value().id.hex(), title});
+    mail.add(cancellation_notice(order));
   else if (keeps_a_ticket(order))
     mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), order.places()});
 }

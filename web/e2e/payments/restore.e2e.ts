@@ -1,12 +1,12 @@
 // A restored backup lacks what happened at Stripe after it was taken. Reconciliation catches up.
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { CurrentUser, Ledger, SellerBalance } from '../../src/lib/schema';
 import { find, type Intent, type Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
-import { Inbox } from '../support/mail';
+import { addressOf, openInbox } from './inbox';
 import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
 import { onboardedSeller, openShop, Purchase } from './scene';
-import type { Settings, Shop } from './shop';
+import type { Shop } from './shop';
 
 const isWaiting = async ({ operator }: Shop) => (await operator.ok<Ledger>('GET', '/api/admin/ledger')).restoredAt !== undefined;
 const recover = (shop: Shop) => shop.reconcile('--original-stopped');
@@ -19,14 +19,6 @@ function paymentElsewhere({ stripe: { ledger } }: Shop, digit: string, shift_s: 
   for (const object of [intent, find(ledger.charges, intent.latest_charge)]) object.created += shift_s;
   return intent;
 }
-
-async function openInbox() {
-  const inbox = await Inbox.start();
-  onTestFinished(() => inbox.stop());
-  return { inbox, mail: Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings };
-}
-
-const addressOf = async ({ caller }: Pick<Parties['first'], 'caller'>) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
 
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
   test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {

@@ -28,7 +28,7 @@ enum class MailKind : std::uint8_t {
   confirmation,        // to the buyer, with the PDF: order id, title, amount, quantity
   sale,                // to the seller or reseller: order id, title, amount, quantity
   refund,              // to the buyer: order id, title, amount, by_operator (in another way)
-  show_cancelled,      // to a holder: show id, title
+  show_cancelled,      // to a holder: show id, title, amount (what the buyer has disputed)
   waiting_list_offer,  // id of the order that holds the tickets, title, quantity, until
   transfer_received,   // with the PDF: ticket id, title
   transfer_sent,       // ticket id, title

@@ -33,7 +33,7 @@ const eventNames = () => ({
   intent_changed: '',
   refund_changed: t`Refund updated`,
   dispute_changed: t`Dispute updated`,
-  ticket_returned: t`Ticket returned`,
+  ticket_returned: t`Ticket voided or put back on sale`,
   transfer_reversed: t`Seller’s payout reversed`,
   recheck_scheduled: t`Payment checked with the bank`,
   ticket_resold: t`Ticket resold`,

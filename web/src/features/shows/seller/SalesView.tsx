@@ -77,7 +77,7 @@ export function SalesView({ show }: { show: Show }) {
 function Chart({ timeline, intervalMs }: ShowSales) {
   const currency = useCurrency();
   const peak = Math.max(0, ...timeline.map(({ tickets }) => tickets));
-  if (!timeline[0] || peak === 0) return <p className="soft">{t`Nothing is sold yet.`}</p>;
+  if (!timeline[0] || peak === 0) return <p className="soft">{t`No tickets are sold at present.`}</p>;
   const padding = Math.max(0, bars_min - timeline.length);
   const start = Date.parse(timeline[0].from);
   const timeOf = (bar: number) => formatDateTime(new Date(start + bar * intervalMs));
