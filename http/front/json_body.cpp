@@ -174,6 +174,22 @@ bool is_plain(const Request& request) {
   return !codings || trimmed(*codings).empty() || equal_without_case(trimmed(*codings), "identity");
 }
 
+// Replaces the white space between tokens by spaces. After an error, the parser formats every
+// control character since the last string or number for its message, which is slow.
+std::string with_plain_spaces(std::string json) {
+  bool in_string = false;
+  for (std::size_t at = 0; at < json.size(); ++at) {
+    char& c = json[at];
+    if (c == '"')
+      in_string = !in_string;
+    else if (in_string && c == '\\')
+      ++at;
+    else if (!in_string && (c == '\n' || c == '\r' || c == '\t'))
+      c = ' ';
+  }
+  return json;
+}
+
 // Names the encoding when that is why a body did not parse.
 BodyError with_encoding_cause(BodyError error, std::string_view body) {
   if (error.complaint.code != code::malformed_json) return error;
@@ -251,7 +267,8 @@ tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyR
                   {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
   FieldReader reader{rules};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
-  if (request.body.find('\0') == std::string::npos && WideJson::sax_parse(request.body, &reader))
+  if (request.body.find('\0') == std::string::npos &&
+      WideJson::sax_parse(with_plain_spaces(request.body), &reader))
     return reader.take();
   if (!rules.json_only) return tl::unexpected{reader.error()};
   return tl::unexpected{with_encoding_cause(reader.error(), request.body)};

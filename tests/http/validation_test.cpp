@@ -328,6 +328,18 @@ TEST_CASE("malformed JSON is 400") {
   }
 }
 
+TEST_CASE("line ends and tabs may separate tokens, but may not be in a string") {
+  const auto spaced = body("{\r\n\t\"a\":\t\"x\\\\\",\n\"b\":\"\\\" \\n\"\r\n}\n");
+  CHECK(spaced.text("a") == "x\\");
+  CHECK(spaced.text("b") == "\" \n");
+  for (const std::string blank : {"\n", "\r", "\t"})
+    for (const std::string& text :
+         {R"({"a":"\")" + blank + "\"}", R"({"a\\":")" + blank + "\"}", "[1" + blank + "2]"}) {
+      CAPTURE(text);
+      CHECK_FALSE(parsed(text));
+    }
+}
+
 TEST_CASE("an array, an empty body and another content type have no fields") {
   CHECK(body("[]").fields.empty());
   CHECK(body("[{\"title\":\"A\"}]").fields.empty());
