@@ -6727,7 +6727,7 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
-            seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed and proceeds_withheld.
+            seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated and resale_restated.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -6987,6 +6987,7 @@ components:
               amount: {type: number}
               reason: {type: string}
               answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
+              underAppeal: {type: boolean, description: Present while a lost dispute is under appeal.}
     CodeForm:
       type: object
       properties:
@@ -7774,6 +7775,7 @@ components:
             awaitsCover: {type: boolean, description: "A refund waits for the payee's money, or for the instruction `pay`."}
             needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves automatically until the instruction `accept` or `pay`.}
             disputeOpen: {type: boolean, description: "A dispute or an inquiry is open, so the bank may pay the buyer too."}
+            chargedBack: {type: boolean, description: "Present if a dispute was lost, so that the card takes no refund."}
             refundStatus: {$ref: '#/components/schemas/RefundStatus', description: Of the latest refund.}
             failure: {type: string, description: Why that refund failed.}
     OpenDispute:
@@ -7787,6 +7789,7 @@ components:
             amount: {type: number}
             reason: {type: string}
             answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
+            underAppeal: {type: boolean, description: Present while a lost dispute is under appeal.}
     HeldProceeds:
       allOf:
         - {$ref: '#/components/schemas/LedgerPayment'}
@@ -8266,6 +8269,7 @@ components:
             amount: {type: number, minimum: 0}
             reason: {type: string}
             answerBy: {type: string, format: date-time}
+            underAppeal: {type: boolean, description: Present while a lost dispute is under appeal.}
             test: {type: boolean, description: "No real money moved. Absent if this event moved no money at all."}
     PayoutUpdatedEvent:
       type: object

@@ -14,7 +14,7 @@ void count_disputes(const Order::State& order, PaymentMode mode, TimeMs now,
                     LedgerFigures& figures) {
   for (const Order::Payment& payment : order.payments)
     for (const Dispute& dispute : payment.disputes) {
-      if (books_of(payment.mode()) != mode || dispute.status > Dispute::Status::open) continue;
+      if (books_of(payment.mode()) != mode || !dispute.is_undecided()) continue;
       ++figures.open_disputes;
       // An answered dispute stays open past its deadline, and must not hide the next deadline.
       if (dispute.answer_by && *dispute.answer_by > now)
@@ -92,7 +92,7 @@ void add_ledger_figures(std::vector<http::Figure>& figures, const LedgerFigures&
   gauge("usher_ledger_owed", "Money owed to buyers, in the shop's currency", amount(ledger.owed));
   gauge("usher_ledger_payee_debts", "Money that payees owe the shop, in its currency",
         amount(ledger.debts));
-  gauge("usher_disputes_open", "Open disputes and inquiries", ledger.open_disputes);
+  gauge("usher_disputes_open", "Open disputes, inquiries and appeals", ledger.open_disputes);
   gauge("usher_dispute_deadline_seconds",
         "Unix time of the next deadline of an open dispute; 0 if none",
         ledger.dispute_deadline.value_or(0) / 1'000);

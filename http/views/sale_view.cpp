@@ -221,6 +221,7 @@ void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currenc
   write_money(json, "amount", dispute.amount, currency);
   json.field("reason", dispute.reason);
   if (dispute.answer_by) json.field("answerBy", iso_time(*dispute.answer_by));
+  if (dispute.is_under_appeal.value_or(false)) json.field("underAppeal", true);
 }
 
 void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& currency) {

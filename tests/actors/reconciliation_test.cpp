@@ -138,11 +138,11 @@ TEST_CASE_FIXTURE(Sale, "an open dispute lacks its deadline once the journal can
 }
 
 TEST_CASE("a sale of the restored shop does not make its backup seem newer") {
-  RestoreTimes times{0, 20'000};
+  RestoreTimes times{.restored_at = 20'000, .backup_end = 10'000};
   for (const TimeMs placed_at : {9'000, 15'000}) {
     Order::State order;
     order.placed_at = placed_at;
-    times.note(order, /*backup_end=*/10'000);
+    times.note(order);
   }
   CHECK(times.backup_at == 9'000);
 }
@@ -203,11 +203,23 @@ TEST_CASE_FIXTURE(Sale, "a reversal that the order has missed is found") {
   CHECK(differences() == "transfer_mismatch");
 }
 
+TEST_CASE_FIXTURE(Sale, "with books, the start and the end of an appeal are differences") {
+  add(Kind::dispute, price).dispute_status = Dispute::Status::open;
+  payment.disputes = {{records.back().id, Dispute::Status::lost, price}};
+  CHECK(differences() == "");
+  payment.books = Books{};
+  CHECK(differences() == "dispute_mismatch");
+  payment.disputes.front().is_under_appeal = true;
+  CHECK(differences() == "");
+  records.back().dispute_status = Dispute::Status::lost;
+  CHECK(differences() == "dispute_mismatch");
+}
+
 TEST_CASE_FIXTURE(Sale, "with books, a reversal that is still due is a debt and no difference") {
   payment.terms.destination = "acct_1";
   payment.books = Books{};
   add(Kind::transfer, Money{0}).destination = "acct_1";
-  add(Kind::dispute, price).dispute_status = Dispute::Status::open;  // under appeal
+  add(Kind::dispute, price).dispute_status = Dispute::Status::lost;
   payment.disputes = {{records.back().id, Dispute::Status::lost, price}};
   CHECK(differences() == "");
   records.at(1).converted = TransferUnits{1'600, 800};

@@ -96,4 +96,24 @@ TEST_CASE("an open dispute takes its first deadline and later ones") {
   CHECK(deadline_after(5 * hour_ms) == 7 * hour_ms);
 }
 
+TEST_CASE("an appeal moves no money, and a late report neither starts nor ends one") {
+  Sale sale{Payouts::of_earlier_release};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  const auto is_appealed_after = [&](Dispute::Status status, bool is_late) {
+    const Dispute& known = sale.paid().disputes.at(0);
+    const Dispute report{known.reference, status, known.amount, {}, is_late ? 0 : known.changed_at};
+    sale.run(Order::Observe{payment(1), Endpoint::list_disputes, DisputesReport{{report}}});
+    return sale.paid().disputes.at(0).is_undecided();
+  };
+  CHECK_FALSE(is_appealed_after(Dispute::Status::open, /*is_late=*/false));
+  sale.run(Order::OpenBooks{UserId{"seller"}});
+  CHECK_FALSE(is_appealed_after(Dispute::Status::open, /*is_late=*/true));
+  CHECK(is_appealed_after(Dispute::Status::open, /*is_late=*/false));
+  CHECK(sale.posted[receivable] == 9'500);
+  CHECK(is_appealed_after(Dispute::Status::lost, /*is_late=*/true));
+  CHECK_FALSE(is_appealed_after(Dispute::Status::lost, /*is_late=*/false));
+  CHECK(sale.posted[receivable] == 9'500);
+  CHECK(sale.order.returns.size() == 1);
+}
+
 }  // namespace order_opening_test

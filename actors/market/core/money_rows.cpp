@@ -30,7 +30,7 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
     if (balances[LedgerAccount::owed] != 0 || payee_owes || books.needs_review)
       add(MoneyList::debts, payment.at);
     for (const Dispute& dispute : payment.disputes)
-      if (dispute.status <= Dispute::Status::open)
+      if (dispute.is_undecided())
         add(MoneyList::disputes, dispute.answer_by.value_or(dispute.changed_at));
     if (balances[LedgerAccount::held] != 0 && books.hold) add(MoneyList::held, payment.at);
     if (balances[LedgerAccount::counter_owed] != 0) add(MoneyList::at_counter, payment.at);

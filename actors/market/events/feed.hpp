@@ -43,7 +43,8 @@ struct FeedEntry {
   return changed.entry.has_value();
 }
 [[nodiscard]] inline bool is_published(const Order::DisputeChanged& changed) {
-  return changed.entry.has_value() || changed.dispute.answer_by.has_value();
+  return changed.entry.has_value() || changed.dispute.answer_by.has_value() ||
+         changed.dispute.is_under_appeal.has_value();
 }
 
 // A function of the record alone, so that a live stream, a replay and a poll tell the same.

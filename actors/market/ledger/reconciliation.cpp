@@ -103,10 +103,11 @@ struct PaymentComparison {
     if (!known)
       return report("dispute_mismatch", record.id,
                     "a dispute over " + scope.text(record.amount) + " is not in the journal");
-    // The money stays withdrawn during an appeal.
-    const bool is_appealed =
-        known->status == Dispute::Status::lost && record.dispute_status == Dispute::Status::open;
-    if ((known->status != record.dispute_status && !is_appealed) || known->amount != record.amount)
+    // A payment without books cannot record an appeal.
+    const bool is_appealed = !payment.books && known->status == Dispute::Status::lost &&
+                             record.dispute_status == Dispute::Status::open;
+    if ((known->reported_status() != record.dispute_status && !is_appealed) ||
+        known->amount != record.amount)
       report("dispute_mismatch", record.id,
              "the dispute has another status or amount at the gateway");
     else if (payment.books && known->has_new_deadline(record.answer_by))

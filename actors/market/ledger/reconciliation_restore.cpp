@@ -121,7 +121,7 @@ Task<bool> has_account(Invocation call, UserId user) {
 }  // namespace
 }  // namespace recovery
 
-void RestoreTimes::note(const Order::State& order, TimeMs backup_end) {
+void RestoreTimes::note(const Order::State& order) {
   if (order.is_lost) return;
   const auto take = [&](TimeMs at) {
     if (at <= std::min(backup_end, restored_at)) backup_at = std::max(backup_at, at);

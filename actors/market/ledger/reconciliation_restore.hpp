@@ -14,10 +14,10 @@ namespace usher {
 struct RestoreTimes {
   TimeMs backup_at = 0;  // the backup is at least this new
   TimeMs restored_at = 0;
+  TimeMs backup_end = restored_at;  // the time of the backup's last record
 
-  // Moves backup_at to the order's latest time up to `backup_end`, the time of the backup's last
-  // record.
-  void note(const Order::State& order, TimeMs backup_end);
+  // Moves backup_at to the order's latest time up to backup_end.
+  void note(const Order::State& order);
   // A resale that was waiting for the bank in the backup can time out before it learns that it was
   // paid. Its reseller had been told of the sale.
   [[nodiscard]] bool has_undone_resale(const Order::State& order) const;

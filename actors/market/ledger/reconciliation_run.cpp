@@ -13,7 +13,7 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/reconciliation_payouts.hpp"
 #include "actors/market/ledger/reconciliation_restore.hpp"
-#include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/ledger/restore_notices.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
@@ -164,8 +164,8 @@ class Run {
     if (!treasury->state->restored_at) return {};
     status_.restore_pending = true;
     restore_ = RestoreTimes{0, *treasury->state->restored_at};
-    const TimeMs backup_end = treasury->state->backup_end.value_or(restore_->restored_at);
-    return for_each_order([&](const OrderRow& row) { restore_->note(row.state, backup_end); });
+    restore_->backup_end = treasury->state->backup_end.value_or(restore_->restored_at);
+    return for_each_order([&](const OrderRow& row) { restore_->note(row.state); });
   }
 
   Step<GatewayLedger> read_gateway() {
@@ -374,22 +374,14 @@ class Run {
     return recovered_.empty() ? Step<void>{} : read_both_sides();
   }
 
-  // Each mail has the id of its order, so a repeated run sends no second one.
-  Step<void> tell_resellers() {
-    std::vector<OrderRow> undone;
+  Step<void> queue_notices() {
+    std::vector<OrderRow> concerned;
     Step<void> done = for_each_order([&](const OrderRow& row) {
-      if (restore_->has_undone_resale(row.state)) undone.push_back(row);
+      if (needs_restore_notices(*restore_, row.state)) concerned.push_back(row);
     });
-    for (auto row = undone.begin(); done && row != undone.end(); ++row) {
-      const Order::State& order = row->state;
-      const Mail::Queue mail{{lost_resale_mail(order.resale->by_payout), order.resale->reseller,
-                              order.ticket.id.hex(), order.ticket.title},
-                             {},
-                             row->id};
-      const auto queue = [&](auto then) {
-        market_.outbox.ask(MailId{row->id.bytes()}, mail, call().ask_options(), then);
-      };
-      done = await<Answered<Seen<Mail>>>("mail a reseller", queue).map([](const auto&) {});
+    for (auto row = concerned.begin(); done && row != concerned.end(); ++row) {
+      const auto queue = [&](auto then) { queue_restore_notices(call(), *restore_, *row)(then); };
+      done = await<Answered<std::monostate>>("queue a mail", queue).map([](const auto&) {});
     }
     return done;
   }
@@ -400,7 +392,7 @@ class Run {
     const bool has_news = std::any_of(found.begin(), found.end(),
                                       [](const PaymentDifference& each) { return each.repaired; });
     if (!is_caught_up_ || (has_news && !may_recover_)) return {};
-    if (auto told = tell_resellers(); !told) return told;
+    if (auto told = queue_notices(); !told) return told;
     return tell_treasury(Treasury::FinishRestore{}).map([this] {
       status_.restore_pending = false;
     });

@@ -51,6 +51,15 @@ bool has_lapsed(const Order::State& order) {
          });
 }
 
+// Each later change has a mail of its own, which a delayed restatement must not contradict.
+bool is_outdated_restatement(const MailRequest& request, const Order::State& order,
+                             const std::optional<ShowSummary>& show, TimeMs now) {
+  if (request.kind == MailKind::resale_restated)
+    return proceeds_of(order) == Money{} || withheld_of(order) != request.amount;
+  return request.kind == MailKind::tickets_restated && show &&
+         (show->is_cancelled || now >= show->occasion.end());
+}
+
 std::int64_t claimed_back(const Order::Payment& payment) {
   std::int64_t sum = 0;
   for (const Refund& refund : payment.refunds)
@@ -123,6 +132,10 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (request.kind == MailKind::message && facts.show &&
       request.quantity <= facts.show->messages.size())
     facts.message = facts.show->messages.at(request.quantity - 1);
+  if (order && is_outdated_restatement(request, *order, facts.show, call.market.now())) {
+    facts.overtaken = Overtaken::otherwise;
+    co_return facts;
+  }
   const bool is_offer = request.kind == MailKind::waiting_list_offer;
   if (!carries_tickets(request.kind) && !is_offer) co_return facts;
   if (facts.show && facts.show->is_cancelled) {

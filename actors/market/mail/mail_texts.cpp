@@ -179,6 +179,12 @@ class Letter {
 
   // The opening puts a late one under review, so it is not retried by itself.
   [[nodiscard]] MailText returned_refund() const {
+    if (request_.by_operator)
+      return {say("Your refund has failed: {title}"),
+              line("The refund of {amount} for \"{name}\" did not reach your card.\nIt is not sent "
+                   "again automatically. Please contact the shop if you are still "
+                   "waiting for this money.") +
+                  validity_line() + order_link()};
     if (request_.is_late)
       return {say("Your refund is delayed: {title}"),
               line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
@@ -228,6 +234,25 @@ class Letter {
     return line("The order is {text}.", request_.about);
   }
 
+  [[nodiscard]] std::string evidence_line() const {
+    if (!request_.answer_by) return line("Send the shop any evidence of the sale.");
+    return line("Send the shop any evidence of the sale well before {text}.",
+                language_.time_with_zone(*request_.answer_by, "UTC"));
+  }
+
+  [[nodiscard]] MailText appeal() const {
+    const std::string end = order_line() + link(sales_page());
+    if (request_.kind == MailKind::dispute_lost)
+      return {say("Appeal lost: {title}"),
+              line("The appeal against the chargeback of {amount} for \"{name}\" has failed.\nThe "
+                   "buyer keeps that money, and nothing more is deducted.") +
+                  end};
+    return {say("Chargeback under appeal: {title}"),
+            line("The chargeback of {amount} for \"{name}\" is under appeal.\nThe buyer keeps that "
+                 "money unless the shop wins.") +
+                evidence_line() + end};
+  }
+
   [[nodiscard]] MailText dispute() const {
     if (details_.order.is_lost)
       return {
@@ -236,19 +261,15 @@ class Letter {
                "the order {text} through a technical fault, so that sale is undone already.",
                request_.about) +
               double_return_line() + link(sales_page())};
-    const auto& deadline = request_.answer_by;
     const std::string news =
         request_.is_inquiry
             ? say("A buyer's bank is asking about the payment of {amount} for \"{name}\".\nIt has "
                   "taken no money so far, but this can become a dispute.")
             : say("A buyer has asked their bank to take back {amount} for \"{name}\".\nIf the "
                   "dispute is lost, that amount is deducted from the sale.");
-    return {request_.is_inquiry ? say("Bank inquiry: {title}") : say("Payment disputed: {title}"),
-            news + ' ' +
-                (deadline ? line("Send the shop any evidence of the sale well before {text}.",
-                                 language_.time_with_zone(*deadline, "UTC"))
-                          : line("Send the shop any evidence of the sale.")) +
-                order_line() + double_return_line() + link(sales_page())};
+    return {
+        request_.is_inquiry ? say("Bank inquiry: {title}") : say("Payment disputed: {title}"),
+        news + ' ' + evidence_line() + order_line() + double_return_line() + link(sales_page())};
   }
 
   [[nodiscard]] MailText chargeback() const {
@@ -303,6 +324,29 @@ class Letter {
                  "charged back or refunded.\nIn total, {amount} of your proceeds covers that loss, "
                  "so you do not keep this amount.") +
                 end};
+  }
+
+  [[nodiscard]] MailText restatement() const {
+    const std::string cause = line(
+        "The shop had a technical fault, and has checked a disputed or refunded payment for "
+        "\"{name}\" again. If an earlier mail about a chargeback or refund said something else, "
+        "this one replaces it.");
+    if (request_.kind == MailKind::tickets_restated)
+      return {say("Your tickets are valid: {title}"),
+              cause + line("You hold valid tickets from that purchase. The link shows them.") +
+                  attachment() + wallet_link()};
+    return {
+        say("Your resale stands: {title}"),
+        cause +
+            line("Your resale stands, and the ticket did not return to you through a chargeback or "
+                 "refund. A code that you were sent for such a return does not work.") +
+            (request_.amount == Money{}
+                 ? line("None of your proceeds is withheld to cover an earlier purchase of that "
+                        "ticket. You get another mail if that changes. An open dispute can still "
+                        "delay their payout.")
+                 : line("In total, {amount} of your proceeds covers an earlier purchase of "
+                        "that ticket, so you do not keep this amount.")) +
+            order_line() + link(sales_page())};
   }
 
   [[nodiscard]] MailText reversal() const {
@@ -518,15 +562,18 @@ MailText Letter::text() const {
                    "\"{name}\".\nThe ticket is paid for again, and its code works again.") +
                   attachment() + wallet_link()};
     case MailKind::dispute_opened:
-      return dispute();
+      return request_.is_appeal ? appeal() : dispute();
     case MailKind::dispute_lost:
-      return chargeback();
+      return request_.is_appeal ? appeal() : chargeback();
     case MailKind::dispute_won:
       return won_dispute();
     case MailKind::chargeback_reversed:
       return reversed_chargeback();
     case MailKind::proceeds_withheld:
       return withheld_proceeds();
+    case MailKind::tickets_restated:
+    case MailKind::resale_restated:
+      return restatement();
     case MailKind::payment_returned:
       return {say("Payment returned: {title}"),
               line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "

@@ -224,7 +224,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
     if (!again || again->email != recipient->email || again->guest != recipient->guest)
       co_return failed_with(Failure::unavailable);
   }
-  if ((request.kind == MailKind::ticket_reinstated || request.kind == MailKind::handover_lost) &&
+  if ((request.kind == MailKind::ticket_reinstated || request.kind == MailKind::handover_lost ||
+       request.kind == MailKind::tickets_restated || request.kind == MailKind::resale_restated) &&
       facts->overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
   if (request.kind == MailKind::message && !facts->message)

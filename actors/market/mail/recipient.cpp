@@ -62,7 +62,8 @@ bool goes_to_seller(MailKind kind) {
   return kind == MailKind::sale || kind == MailKind::sale_lost ||
          kind == MailKind::dispute_opened || kind == MailKind::dispute_lost ||
          kind == MailKind::dispute_won || kind == MailKind::proceeds_withheld ||
-         kind == MailKind::payout_reversed || kind == MailKind::invitation;
+         kind == MailKind::resale_restated || kind == MailKind::payout_reversed ||
+         kind == MailKind::invitation;
 }
 
 Answered<Recipient> invited(const Organisation::State& organisation, const std::string& id) {

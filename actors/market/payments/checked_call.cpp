@@ -110,13 +110,14 @@ GatewayReply validated_reply(PaymentGateway& gateway, const Order::GatewayCall& 
   return reply;
 }
 
-// Shows the order which wins it had recorded before the call, so that the report cannot be older.
-void mark_known_wins(GatewayReply& reply, const Order::Payment& payment) {
+// Shows the order which decisions it had recorded before the call, so that the report cannot be
+// older.
+void mark_known_decisions(GatewayReply& reply, const Order::Payment& payment) {
   auto* listed = std::get_if<DisputesReport>(std::get_if<GatewayReport>(&reply));
   if (!listed) return;
   for (Dispute& dispute : listed->disputes) {
     const Dispute* known = payment.find_dispute(dispute.reference);
-    dispute.changed_at = known && known->status == Dispute::Status::won ? known->changed_at : 0;
+    dispute.changed_at = known && known->status >= Dispute::Status::lost ? known->changed_at : 0;
   }
 }
 
@@ -135,7 +136,7 @@ GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& cal
                           MarketGauges& gauges,
                           const std::function<void(const std::string&)>& log) {
   GatewayReply reply = validated_reply(gateway, call);
-  mark_known_wins(reply, call.payment);
+  mark_known_decisions(reply, call.payment);
   if (!all_nodes_read_release_0_4()) drop_added_fields(reply);
   const auto note = [&](std::atomic<std::uint64_t>& counter, const std::string& what) {
     ++counter;

@@ -49,9 +49,13 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
                       .amount = dispute.amount,
                       .answer_by = dispute.answer_by,
                       .is_late = is_late};
-  if (dispute.status == Dispute::Status::lost) request.kind = MailKind::dispute_lost;
+  if (dispute.reported_status() == Dispute::Status::lost) request.kind = MailKind::dispute_lost;
   if (dispute.status == Dispute::Status::won) request.kind = MailKind::dispute_won;
   if (dispute.status == Dispute::Status::inquiry) request.is_inquiry = true;
+  if (dispute.is_under_appeal.has_value()) request.is_appeal = true;
+  // The gateway may still report the deadline of the first round.
+  if (request.is_appeal && dispute.answer_by.value_or(0) <= dispute.changed_at)
+    request.answer_by.reset();
   mail.add(std::move(request));
 }
 
@@ -80,6 +84,21 @@ bool is_announced(const Order::State& order, const Order::Payment& payment, cons
          (order.is_called_off && refund.amount == Money{});
 }
 
+// A refund from the gateway's dashboard that took no ticket back leaves no debt, but its buyer is
+// waiting for it too.
+void tell_of_bounce(MailBatch& mail, const OrderId& id, const Order::State& order,
+                    const Order::Payment& payment, const Refund& refund, const Refund* old) {
+  if (old ? old->has_bounced() : order.is_lost.has_value()) return;
+  const bool is_owed = old ? balances_of(order, payment)[LedgerAccount::owed] != 0
+                           : unsent_debt(order, payment) != Money{};
+  MailRequest request{MailKind::refund_returned, order.buyer, id.hex(), order.ticket.title,
+                      refund.amount};
+  if (!is_owed) request.by_operator = true;
+  const bool is_missing =
+      refund.origin == Refund::Origin::dashboard && refundable(order, payment) != Money{};
+  if (is_owed || is_missing) mail.add(std::move(request));
+}
+
 void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const Order::State& after) {
   const auto about = [&](MailKind kind, Money amount) {
@@ -90,11 +109,8 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
     for (const Refund& refund : payment.refunds) {
       const Refund* old = earlier ? same_refund_in(*earlier, refund) : nullptr;
       // Only a payment with books is refunded again.
-      const bool is_news =
-          old ? !old->has_bounced() : !after.is_lost && unsent_debt(after, payment) != Money{};
-      if (payment.books && refund.has_bounced() && is_news &&
-          balances_of(after, payment)[LedgerAccount::owed] != 0)
-        mail.add(about(MailKind::refund_returned, refund.amount));
+      if (payment.books && refund.has_bounced())
+        tell_of_bounce(mail, id, after, payment, refund, old);
       if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, payment, refund))
         continue;
       MailRequest request = about(MailKind::refund, refund.amount);
@@ -145,13 +161,8 @@ bool has_cash_to_collect(const Order::State& order) {
 }
 
 MailRequest cancellation_notice(const Order::State& order) {
-  MailRequest notice{MailKind::show_cancelled, order.buyer, order.show.value().id.hex(),
-                     order.ticket.title};
-  if (const Order::Payment* paid = order.captured_payment())
-    for (const Dispute& dispute : paid->disputes)
-      if (dispute.status == Dispute::Status::open || dispute.status == Dispute::Status::lost)
-        notice.amount.minor += dispute.amount.minor;
-  return notice;
+  return {MailKind::show_cancelled, order.buyer, order.show.value().id.hex(), order.ticket.title,
+          disputed_of(order)};
 }
 
 // Whoever has no ticket left and paid by card learns of it from the refund.
@@ -194,12 +205,7 @@ void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& bef
   }
 }
 
-Money withheld_of(const Order::Payment* payment) {
-  if (!payment || !payment->books || !payment->books->resale) return {};
-  return payment->books->resale->withheld;
-}
-
-// The buyer hears of a chargeback and of its reversal. The payee hears of proceeds that cover an
+// The buyer hears of each decision about a dispute. The payee hears of proceeds that cover an
 // earlier sale, and of the reversal of a direct transfer. A cancellation changes those for all
 // orders, so it does not mail each one.
 void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::State& before,
@@ -216,17 +222,16 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
   };
   for (const Dispute& dispute : payment->disputes) {
     const Dispute* known = told ? told->find_dispute(dispute.reference) : nullptr;
-    const bool was_lost = known != nullptr && known->status == Dispute::Status::lost;
-    if (dispute.status == Dispute::Status::lost && !was_lost)
+    if (known && known->status == dispute.status) continue;
+    if (dispute.status == Dispute::Status::lost)
       add(MailKind::charged_back, order.buyer, dispute.amount);
-    // A win without a history may follow a chargeback that was mailed before a restore.
-    if (dispute.status == Dispute::Status::won && (was_lost || (!known && !is_opening)))
+    if (dispute.status == Dispute::Status::won && !is_opening)
       add(MailKind::chargeback_reversed, order.buyer, dispute.amount);
   }
   if (order.is_called_off) return;
   // A resale whose own payment has gone back has no proceeds to release.
-  if (withheld_of(payment) != withheld_of(told) && proceeds_of(order) > Money{})
-    add(MailKind::proceeds_withheld, payment->books->payee, withheld_of(payment));
+  if (withheld_of(order) != withheld_of(before) && proceeds_of(order) > Money{})
+    add(MailKind::proceeds_withheld, payment->books->payee, withheld_of(order));
   const Money taken = taken_back_unasked(order, *payment, told);
   if (taken > Money{}) add(MailKind::payout_reversed, payment->books->payee, taken);
 }

@@ -107,6 +107,7 @@ struct PaymentRows {
     json.field("needsReview", needs_review(payment));
     json.field("disputeOpen", payment.has_dispute_in(Dispute::Status::open) ||
                                   payment.has_dispute_in(Dispute::Status::inquiry));
+    if (payment.has_dispute_in(Dispute::Status::lost)) json.field("chargedBack", true);
     if (!all.empty()) json.field("refundStatus", status_name(all.back().status));
     if (!all.empty() && !all.back().failure.empty()) json.field("failure", all.back().failure);
     json.end_object();
@@ -114,7 +115,7 @@ struct PaymentRows {
 
   void write_open_disputes() const {
     for (const Dispute& dispute : payment.disputes) {
-      if (dispute.status > Dispute::Status::open) continue;
+      if (!dispute.is_undecided()) continue;
       begin_row();
       write_dispute_facts(json, dispute, currency);
       json.end_object();

@@ -83,8 +83,11 @@ GatewayReport ModelGateway::execute(const Order::GatewayCall& call) {
       return RefundsReport{entry.refunds};
     case GatewayEndpoint::note_other_refunds:
       return RefundsReport{{}, call.amount};
-    case GatewayEndpoint::list_disputes:
-      return DisputesReport{entry.disputes};
+    case GatewayEndpoint::list_disputes: {
+      DisputesReport report{entry.disputes};
+      if (entry.is_under_appeal) report.disputes.back().status = Dispute::Status::open;
+      return report;
+    }
     case GatewayEndpoint::reverse_transfer:
       entry.reversed = std::max(entry.reversed, call.amount);
       return ReversalReport{entry.reversed};

@@ -24,7 +24,8 @@ class ModelGateway : public PaymentGateway {
     std::optional<IntentReport> confirmation = {};  // replayed under its idempotency key
     std::vector<RefundReport> refunds = {};
     std::vector<Dispute> disputes = {};
-    Money reversed = {};  // of the transfer to terms.destination
+    bool is_under_appeal = false;  // the latest dispute, which is lost
+    Money reversed = {};           // of the transfer to terms.destination
 
     [[nodiscard]] bool is_final() const;
     [[nodiscard]] std::int64_t kept() const;  // captured minus returned

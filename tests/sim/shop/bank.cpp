@@ -148,6 +148,14 @@ void Bank::decide_dispute(const PaymentId& payment, Dispute::Status status) {
   if (is_withdrawn(dispute.status)) return_to_card(entry, -dispute.amount.minor);
   if (is_withdrawn(status)) return_to_card(entry, dispute.amount.minor);
   dispute.status = status;
+  entry.is_under_appeal = false;
+  webhooks.push_back({entry.intent.charge, SyncTopic::disputes});
+}
+
+void Bank::appeal_dispute(const PaymentId& payment) {
+  Entry& entry = ledger.at(payment);
+  entry.is_under_appeal = true;
+  entry.disputes.back().answer_by.value() += 7 * 86'400'000;
   webhooks.push_back({entry.intent.charge, SyncTopic::disputes});
 }
 

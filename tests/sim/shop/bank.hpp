@@ -39,6 +39,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   void refund_in_dashboard(const PaymentId& payment, Money amount) override;
   void open_dispute(const PaymentId& payment, Money amount, Dispute::Status status);
   void decide_dispute(const PaymentId& payment, Dispute::Status status);  // the latest one
+  void appeal_dispute(const PaymentId& payment);
   void pay_out(const UserId& payee);  // moves the balance to the payee's bank, out of reach
   void pay_back(const UserId& payee);
   void forget_refusals() { refused_keys_.clear(); }  // as Stripe does after a day

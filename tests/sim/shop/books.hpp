@@ -103,6 +103,7 @@ struct Sale {
   bool is_advanced = false;
   Cents frozen = 0;  // by a dispute that the shop has known of since `frozen_at`
   TimeMs frozen_at = 0;
+  TimeMs appeal_won_at = 0;
   // Only in a first sale: itself and all resales of its tickets.
   std::vector<Sale*> family = {};
   bool is_busy = false;  // an episode is being played with them

@@ -25,6 +25,21 @@ Story follow_bank(Shop& shop, Sale& sale, SyncTopic topic) {
   co_return Done{};
 }
 
+Story appeal(Shop& shop, Sale& sale) {
+  shop.bank.appeal_dispute(*sale.payment);
+  shop.note(sale, "dispute appealed");
+  ++shop.books.mails[{MailKind::dispute_opened, sale.payee, sale.id.hex()}];
+  return tell_shop(shop, sale, SyncTopic::disputes);
+}
+
+Story lose_appeal(Shop& shop, Sale& sale) {
+  co_await appeal(shop, sale);
+  shop.bank.decide_dispute(*sale.payment, Dispute::Status::lost);
+  shop.count("appeal lost");
+  ++shop.books.mails[{MailKind::dispute_lost, sale.payee, sale.id.hex()}];
+  co_return co_await tell_shop(shop, sale, SyncTopic::disputes);
+}
+
 }  // namespace
 
 const Dispute* latest_dispute(const Shop& shop, const Sale& sale) {
@@ -59,7 +74,13 @@ Story open_dispute(Shop& shop, Sale& sale) {
 Story decide_dispute(Shop& shop, Sale& sale) {
   using enum Dispute::Status;
   const Dispute dispute = *latest_dispute(shop, sale);
-  if (dispute.status == lost && !shop.dice.one_in(3)) co_return Done{};
+  if (dispute.status == lost) {
+    const std::size_t choice = shop.dice.below(6);
+    if (choice > 2) co_return Done{};
+    if (choice == 2) co_return co_await lose_appeal(shop, sale);
+    if (choice == 1) co_await appeal(shop, sale);  // a late win can also come unannounced
+    sale.appeal_won_at = shop.now();
+  }
   const bool may_lose =
       dispute.status != lost &&
       (dispute.status == open || dispute.amount.minor <= shop.bank.ledger.at(*sale.payment).kept());
@@ -72,8 +93,7 @@ Story decide_dispute(Shop& shop, Sale& sale) {
   } else {
     shop.count(dispute.status == lost ? "won on appeal" : "dispute won");
     ++shop.books.mails[{MailKind::dispute_won, sale.payee, sale.id.hex()}];
-    if (dispute.status == lost)
-      ++shop.books.mails[{MailKind::chargeback_reversed, sale.buyer, sale.id.hex()}];
+    ++shop.books.mails[{MailKind::chargeback_reversed, sale.buyer, sale.id.hex()}];
   }
   if (dispute.status == lost && !sale.is_cancelled() && shop.books.owed_to_buyer(sale) > 0)
     shop.count("late win owed to the buyer");

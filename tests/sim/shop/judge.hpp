@@ -31,6 +31,7 @@ void watch_restored_refunds(Shop& shop);
 Story compare_restored_tickets(Shop& shop);
 // `unreturned` are the charges that had not gone back in full before the restore.
 void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturned);
+void expect_mail_for_later_appeals(Shop& shop, TimeMs until);
 
 // ---- judge_payouts.cpp
 // Checks every refund and transfer at the moment when its money moves.

@@ -126,4 +126,27 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
   }
 }
 
+// The original shop had mailed the chargeback, which the restored one may never have seen.
+void expect_mail_for_later_appeals(Shop& shop, TimeMs until) {
+  const auto expect = [&](MailKind kind, Sale& about) {
+    const auto is_it = [&](const auto& sent) {
+      return sent.second.kind == kind && sent.second.about == about.id.hex();
+    };
+    shop.expect(std::ranges::any_of(shop.sent_mails, is_it), "mail",
+                "there is no mail " + std::string{name_of(kind)} + " about order " +
+                    about.id.hex() + shop.notes[about.first().id]);
+  };
+  for (auto& [id, sale] : shop.books.sales) {
+    if (!sale.is_paid || sale.is_cancelled() || sale.appeal_won_at <= until) continue;
+    expect(MailKind::chargeback_reversed, sale);
+    for (const Line& line : sale.lines) {
+      if (is_held_by(shop, sale, line).value_or(false) && !line.seat->was_used)
+        expect(MailKind::tickets_restated, sale);
+      if (shop.books.mode != PayoutMode::off && stays_resold(shop, line) &&
+          shop.books.entitlements(*line.resale).payee > 0)
+        expect(MailKind::resale_restated, *line.resale);
+    }
+  }
+}
+
 }  // namespace usher::sim::shop

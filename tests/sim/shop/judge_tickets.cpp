@@ -179,7 +179,7 @@ void compare_mail(Shop& shop) {
                        MailKind::dispute_won,  MailKind::chargeback_reversed};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
-    if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];
+    if (kinds.contains(mail.kind) || mail.is_appeal) --missing[{mail.kind, mail.to, mail.about}];
   for (const auto& [key, count] : missing) {
     const auto& [kind, to, about] = key;
     shop.expect(count == 0 || is_about_cancelled_show(shop, about), "mail",

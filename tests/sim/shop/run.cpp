@@ -248,6 +248,7 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   shop.sent_mails.clear();
   await(shop, send_mail(shop));
   expect_mail_for_lost_sales(shop, unreturned);
+  expect_mail_for_later_appeals(shop, until);
   if (has_ended(shop)) return;
   Finding left{"restore", first_difference(reconcile_restored_shop(shop))};
   if (!left.what.empty()) await(shop, explain(shop, left));

@@ -40,7 +40,8 @@ const std::vector<std::string> counted_cases{
     "refund not covered", "debt advanced", "paid by hand",
     // disputes
     "dispute lost", "dispute partly lost", "dispute won", "won on appeal", "payment_disputed",
-    "late win owed to the buyer", "covered by a resale", "dashboard refund",
+    "appeal lost", "mail tickets_restated", "mail resale_restated", "late win owed to the buyer",
+    "covered by a resale", "dashboard refund",
     // holders
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",

@@ -1,8 +1,9 @@
 // Where refunds, disputes, resales and payouts meet: every party's balance at Stripe, to the cent.
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { OpenDispute, Pass } from '../../src/lib/schema';
+import { addressOf, openInbox } from './inbox';
 import { expectBooksAgree, Parties, payoutSettings } from './parties';
-import { quick } from './scene';
+import { openShop, quick } from './scene';
 import { Shop } from './shop';
 
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
@@ -179,4 +180,26 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     // The fee was 99, and the floor of 99 * 679 / 1999 goes back.
     await expect.poll(afterPayouts).toEqual([-1320, 0, 1254, 66]);
   });
+});
+
+test('an appeal is listed and mailed with its deadline until it is decided', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { ledger } = shop.stripe;
+  const { first, seller, buy } = await Parties.gather(shop);
+  const [bought, payee] = [await buy(first), await addressOf(seller)];
+  const listed = () => shop.operator.ok<OpenDispute[]>('GET', '/api/admin/ledger/disputes');
+  const dispute = ledger.openDispute(bought.intent);
+  ledger.closeDispute(dispute, 'lost');
+  await inbox.take(payee, /^Payment charged back/);
+  ledger.appealDispute(dispute);
+  expect((await inbox.take(payee, /^Chargeback under appeal/)).text).toContain('well before');
+  const answerBy = new Date((dispute.evidence_details.due_by ?? 0) * 1000).toISOString();
+  await expect.poll(listed).toMatchObject([{ id: dispute.id, status: 'lost', underAppeal: true, answerBy }]);
+  expect(await bought.sale()).toMatchObject({ items: [{ status: 'void' }] });
+  await expectBooksAgree(shop);
+  ledger.closeDispute(dispute, 'lost');
+  await inbox.take(payee, /^Appeal lost/);
+  await expect.poll(listed).toEqual([]);
+  await expectBooksAgree(shop);
 });

@@ -1,6 +1,6 @@
 // A restored backup lacks what happened at Stripe after it was taken. Reconciliation catches up.
 import { describe, expect, test } from 'vitest';
-import type { CurrentUser, Ledger, SellerBalance } from '../../src/lib/schema';
+import type { Ledger, SellerBalance } from '../../src/lib/schema';
 import { find, type Intent, type Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
 import { addressOf, openInbox } from './inbox';
@@ -51,9 +51,9 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     expect(await pair.sale()).toMatchObject({ refunded: 100, items: [{ status: 'valid' }, { status: 'relisted' }] });
     expect(await disputed.sale()).toMatchObject({ items: [{ status: 'void' }] });
     await expect.poll(() => [lost, paidTwice].map(({ id }) => ledger.spentOn(id))).toEqual([0, 10000]);
-    const { currentUser } = await second.caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser');
-    expect((await inbox.take(currentUser.email ?? '', /Payment returned: Gala/)).text).toContain('100.00');
-    await inbox.take(currentUser.email ?? '', /^Refund/);
+    const address = await addressOf(second);
+    expect((await inbox.take(address, /Payment returned: Gala/)).text).toContain('100.00');
+    await inbox.take(address, /^Refund/);
     if (mode === 'held') expect(await afterPayouts()).toEqual([-10000, -20000, 9500, 20500]);
     await release();
     await expect.poll(afterPayouts).toEqual([-10000, -20000, 28500, 1500]);
@@ -275,6 +275,39 @@ test('everybody hears of an appeal that was won, also through the reconciliation
   await restore();
   await recover(shop);
   await expectNotices();
+  expect(await notice(first, /^Your resale stands/)).toContain('None of your proceeds');
+});
+
+test.each(['won', 'won after a backup during the dispute', 'still under appeal', 'a dashboard refund that failed'])('mail about a chargeback that a restore has lost is corrected once: %s', async (outcome) => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { ledger, webhooks } = shop.stripe;
+  const { first, second, buy, resell } = await Parties.gather(shop);
+  const { intent, ticketId } = await resell(await buy(first));
+  const [reseller, buyer, holder] = [await addressOf(first), await addressOf(second), await addressOf({ caller: await shop.person() })];
+  await expect.poll(async () => (await second.caller.call('POST', `/api/tickets/${ticketId}/transfer`, { email: holder })).status).toBe(200);
+  const early = outcome.includes('during') ? ledger.openDispute(intent) : undefined;
+  await expect.poll(() => webhooks.pending).toBe(0);
+  const restore = await shop.backUp();
+
+  const dispute = outcome.includes('refund') ? undefined : (early ?? ledger.openDispute(intent));
+  if (dispute) ledger.closeDispute(dispute, 'lost');
+  else ledger.createRefund({ payment_intent: intent.id });
+  await inbox.take(reseller, /^Your ticket is back/);
+  await inbox.take(holder, /^Ticket no longer valid/);
+  await expect.poll(() => webhooks.pending).toBe(0);
+  await restore();
+  for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
+  if (dispute) ledger.appealDispute(dispute);
+  if (dispute && outcome.startsWith('won')) ledger.closeDispute(dispute, 'won');
+
+  await recover(shop);
+  expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('the ticket did not return to you');
+  await inbox.take(holder, /^Your tickets are valid/);
+  if (outcome.startsWith('won')) await inbox.take(buyer, /^Your dispute is closed/);
+  if (!dispute) await inbox.take(buyer, /^Your refund has failed/);
+  await expectBooksAgree(shop);
+  expect([reseller, holder].flatMap((address) => inbox.subjectsFor(address)).join()).not.toMatch(/stands|are valid/);
 });
 
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {
@@ -321,14 +354,14 @@ test('real money is refunded only once the original shop is said to be stopped, 
   const restore = await shop.backUp();
   await adopted.pay();
   const lost = await Purchase.paid(shop);
-  const { currentUser } = await lost.buyer.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser');
+  const address = await addressOf({ caller: lost.buyer });
   await restore();
   const before = writes(shop);
   expect((await shop.reconcile()).output).toMatch(/it now pays for its order[^]*lost 1 payment [^]*--original-stopped/);
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
   await expect.poll(async () => [await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
-  expect((await inbox.take(currentUser.email ?? '', /Payment returned: Concert/)).text).toMatch(/your order [0-9a-f]{24} for[^]*20\.00/);
+  expect((await inbox.take(address, /Payment returned: Concert/)).text).toMatch(/your order [0-9a-f]{24} for[^]*20\.00/);
 });
 
 test('the refund of a lost payment is owed and tried again like any other, and waits for a dispute', async () => {
@@ -597,7 +630,7 @@ test('a buyer whose account is lost also hears of a returned refund, and of its 
   const { ledger } = shop.stripe;
   const restore = await shop.backUp();
   const { id, buyer, intent, kept } = await Purchase.paid(shop);
-  const address = (await buyer.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
+  const address = await addressOf({ caller: buyer });
   await restore();
   await recover(shop);
   await inbox.take(address, /^Payment returned/);

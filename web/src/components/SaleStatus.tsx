@@ -52,10 +52,10 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
           {reason && <p>{reason === 'not_covered' ? t`The seller’s money did not cover it, so nothing was sent.` : reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}
-      {sale.disputes.map(({ id, status, amount, answerBy }) => (
+      {sale.disputes.map(({ id, status, amount, answerBy, underAppeal }) => (
         <li key={id} data-status={status}>
-          <strong>{`${disputeStates()[status]}: ${money(amount, currency)}`}</strong>
-          {answerBy && !isBuyer && (status === 'open' || status === 'inquiry') && <p>{t`The shop’s evidence is due by ${{ time: formatDateTime(new Date(answerBy)) }}.`}</p>}
+          <strong>{`${underAppeal ? t`Payment charged back, appeal open` : disputeStates()[status]}: ${money(amount, currency)}`}</strong>
+          {answerBy && !isBuyer && (status === 'open' || status === 'inquiry' || underAppeal) && <p>{t`The shop’s evidence is due by ${{ time: formatDateTime(new Date(answerBy)) }}.`}</p>}
         </li>
       ))}
       {voided.map(({ ticketId, title, voidReason }) => (

@@ -4228,7 +4228,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed and proceeds_withheld. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated and resale_restated. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -4557,6 +4557,8 @@ export interface components {
                  * @description The deadline for the shop's evidence.
                  */
                 answerBy?: string;
+                /** @description Present while a lost dispute is under appeal. */
+                underAppeal?: boolean;
             }[];
         };
         CodeForm: {
@@ -5460,6 +5462,8 @@ export interface components {
             needsReview: boolean;
             /** @description A dispute or an inquiry is open, so the bank may pay the buyer too. */
             disputeOpen?: boolean;
+            /** @description Present if a dispute was lost, so that the card takes no refund. */
+            chargedBack?: boolean;
             /** @description Of the latest refund. */
             refundStatus?: components["schemas"]["RefundStatus"];
             /** @description Why that refund failed. */
@@ -5476,6 +5480,8 @@ export interface components {
              * @description The deadline for the shop's evidence.
              */
             answerBy?: string;
+            /** @description Present while a lost dispute is under appeal. */
+            underAppeal?: boolean;
         };
         HeldProceeds: components["schemas"]["LedgerPayment"] & {
             held: number;
@@ -5979,6 +5985,8 @@ export interface components {
                 reason: string;
                 /** Format: date-time */
                 answerBy?: string;
+                /** @description Present while a lost dispute is under appeal. */
+                underAppeal?: boolean;
                 /** @description No real money moved. Absent if this event moved no money at all. */
                 test?: boolean;
             };

@@ -45,7 +45,9 @@ std::string_view name_of(MailKind kind) {
                                 "charged_back",
                                 "dispute_won",
                                 "chargeback_reversed",
-                                "proceeds_withheld"};
+                                "proceeds_withheld",
+                                "tickets_restated",
+                                "resale_restated"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

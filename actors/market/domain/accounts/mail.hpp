@@ -38,11 +38,11 @@ enum class MailKind : std::uint8_t {
   ticket_voided,      // to a holder who got it by transfer: ticket id, title
   resale_ended,       // to the reseller: ticket id, title
   resale_undone,      // to the reseller, with the PDF: ticket id, title
-  dispute_opened,     // to the payee: order id, title, amount, answer_by, is_inquiry
-  dispute_lost,       // to the payee: order id, title, amount
+  dispute_opened,     // to the payee: order id, title, amount, answer_by, is_inquiry, is_appeal
+  dispute_lost,       // to the payee: order id, title, amount, is_appeal
   payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
   voided,             // to the buyer, without a refund: order id, title, quantity
-  refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
+  refund_returned,    // by the bank; to the buyer: order id, title, amount, by_operator (no debt)
   payout_reversed,    // to the payee: amount, and order id and title, or the transfer as title
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
   invitation,         // `to` is the organisation: invitation id, title (its name), until
@@ -63,8 +63,10 @@ enum class MailKind : std::uint8_t {
   dispute_won,          // to the payee: order id, title, amount
   chargeback_reversed,  // to the buyer: order id, title, amount
   proceeds_withheld,    // to the reseller: order id, title, amount (the total, which may be 0)
+  tickets_restated,     // after a restore, to a holder, with the PDF: order id, title
+  resale_restated,      // after a restore, to the reseller: order id, title, amount (withheld)
 };
-constexpr MailKind last_of(MailKind) { return MailKind::proceeds_withheld; }
+constexpr MailKind last_of(MailKind) { return MailKind::resale_restated; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -93,7 +95,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::proceeds_withheld; }
 }
 
 [[nodiscard]] constexpr bool carries_tickets(MailKind kind) {
-  return delivers_tickets(kind) || kind == MailKind::show_changed;
+  return delivers_tickets(kind) || kind == MailKind::show_changed ||
+         kind == MailKind::tickets_restated;
 }
 
 // What a reseller is sent when a restore has undone the resale.
@@ -113,6 +116,7 @@ struct MailRequest {
   AddedField<TimeMs, 13> answer_by = {};
   AddedField<bool, 13> is_late = {};  // true or empty: its cause is older than cluster version 13
   AddedField<bool, 13> is_inquiry = {};  // true or empty
+  AddedField<bool, 13> is_appeal = {};   // true or empty
   bool operator==(const MailRequest&) const = default;
 };
 

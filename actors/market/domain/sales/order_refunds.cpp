@@ -85,25 +85,34 @@ void observe_refusal(OrderChange& change, const RefundId& id, const RefusalRepor
     change.call(gateway_call(endpoint, change.order(), change.payment()));
 }
 
-// An inquiry that was closed can still become a dispute, and release 0.3.0 took every prevented
-// dispute as won. A late report of the gateway looks the same. So a win is corrected only by a
-// report that was requested after it, which repeats its `changed_at`, or by one with a later
-// deadline.
+// A lost dispute can be appealed, a closed inquiry can become a dispute, and release 0.3.0 took
+// every prevented dispute as won. A late report of the gateway looks the same. So such a change
+// needs a report that was requested after the last one, which repeats its `changed_at`, or one with
+// a later deadline.
 bool supersedes(const Dispute& report, const Dispute& known) {
   if (report.status > known.status) return true;
-  if (report.status == known.status) return known.has_new_deadline(report.answer_by);
-  return known.status == Dispute::Status::won &&
-         (report.changed_at == known.changed_at ||
-          (known.answer_by && report.answer_by.value_or(0) > *known.answer_by));
+  if (report.status == known.reported_status()) return known.has_new_deadline(report.answer_by);
+  if (known.status != Dispute::Status::won && report.status == Dispute::Status::inquiry)
+    return false;
+  return report.changed_at == known.changed_at ||
+         (known.answer_by && report.answer_by.value_or(0) > *known.answer_by);
 }
 
 void observe_dispute(OrderChange& change, Dispute report) {
   const Dispute* known = change.payment().find_dispute(report.reference);
   const bool is_news =
       known ? supersedes(report, *known) : change.payment().disputes.size() < reported_records_max;
-  if (known && !report.answer_by) report.answer_by = known->answer_by;
+  if (!is_news) return;
+  if (known && known->status == Dispute::Status::lost && report.status != Dispute::Status::won) {
+    if (!change.payment().books) return;  // release 0.3.0 could not read it
+    report.is_under_appeal = report.status == Dispute::Status::open;
+    report.status = Dispute::Status::lost;
+  }
+  // An appeal does not inherit the deadline of the first round.
+  if (known && !report.answer_by && !report.is_under_appeal.value_or(false))
+    report.answer_by = known->answer_by;
   report.changed_at = change.now();
-  if (is_news) change.record<Order::DisputeChanged>(std::move(report));
+  change.record<Order::DisputeChanged>(std::move(report));
 }
 
 // Of a payment that bought nothing.

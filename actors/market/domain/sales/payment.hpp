@@ -107,15 +107,22 @@ struct Dispute {
   Status status = Status::open;
   Money amount = {};
   std::string reason = {};
-  // The order sets it. In a report, it is the time of the win that the order had recorded before
-  // the report was requested, or 0.
+  // The order sets it. In a report, it is the time of the decision or appeal that the order had
+  // recorded before the report was requested, or 0.
   TimeMs changed_at = 0;
   AddedField<TimeMs, 13> answer_by = {};
+  // The order sets it for a lost dispute, which stays lost meanwhile. False: the appeal has failed.
+  AddedField<bool, 13> is_under_appeal = {};
   bool operator==(const Dispute&) const = default;
 
+  // The gateway reports an appeal as an open dispute.
+  [[nodiscard]] Status reported_status() const {
+    return is_under_appeal.value_or(false) ? Status::open : status;
+  }
+  [[nodiscard]] bool is_undecided() const { return reported_status() <= Status::open; }
   // It is undecided, and the gateway reports a first or a later deadline.
   [[nodiscard]] bool has_new_deadline(const std::optional<TimeMs>& reported) const {
-    return status <= Status::open && reported.value_or(0) > answer_by.value_or(0);
+    return is_undecided() && reported.value_or(0) > answer_by.value_or(0);
   }
 };
 

@@ -305,6 +305,13 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
          std::any_of(payment.refunds.begin(), payment.refunds.end(), is_unnamed);
 }
 
+Money disputed_of(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return {};
+  const auto gone = position_rules::returns_of(order, *payment);
+  return {gone.open + gone.lost};
+}
+
 Money other_refunds_of(const Order::State& order, const Order::Payment& payment) {
   return {position_rules::returns_of(order, payment).manual};
 }
@@ -413,6 +420,11 @@ Money proceeds_of(const Order::State& order) {
   if (!payment) return {};
   const auto money = position_rules::division_of(order, *payment);
   return {std::max<std::int64_t>(0, money.kept - money.commission)};
+}
+
+Money withheld_of(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment ? position_rules::standing_of(order, *payment).withheld : Money{};
 }
 
 bool freezes_resales(const Order::State& order) {

@@ -38,6 +38,8 @@ namespace usher {
 [[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
 // What is neither returned nor in a refund that is under way.
 [[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
+// What open and lost disputes have withdrawn.
+[[nodiscard]] Money disputed_of(const Order::State& order);
 // What the operator has paid back outside the gateway.
 [[nodiscard]] Money other_refunds_of(const Order::State& order, const Order::Payment& payment);
 // Whether an amount that names no ticket has gone back. All tickets are then void as soon as
@@ -70,6 +72,8 @@ namespace usher {
 [[nodiscard]] bool is_forfeited(const Order::State& order, const TicketId& ticket);  // see Books
 // What a resale leaves for its reseller before anything is withheld.
 [[nodiscard]] Money proceeds_of(const Order::State& order);
+// The part of that which covers the sale before it.
+[[nodiscard]] Money withheld_of(const Order::State& order);
 // Whether this sale of the ticket, or an earlier one, is disputed.
 [[nodiscard]] bool freezes_resales(const Order::State& order);
 [[nodiscard]] std::optional<Ticket::Restriction> restriction_of(const Order::State& order,

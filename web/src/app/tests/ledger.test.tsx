@@ -138,6 +138,13 @@ test('a debt is not paid while the buyer’s bank decides a dispute', async () =
   expect(within(screen.getByRole('region', { name: /^Debts/ })).queryByRole('button')).not.toBeInTheDocument();
 });
 
+test('after a chargeback, a debt can only be paid in another way', async () => {
+  answer(server, 'GET /api/admin/ledger/debts', [debtOf({ chargedBack: true })]);
+  open();
+  await screen.findByText(/The card takes no refund after a chargeback/);
+  expect(within(screen.getByRole('region', { name: /^Debts/ })).getByRole('button')).toHaveAccessibleName(/another way/);
+});
+
 test('a refused decision says why, and a declined one sends nothing', async () => {
   const debt = debtOf({ owed: 0, awaitsCover: false, needsReview: true, showId: undefined });
   answer(server, 'GET /api/admin/ledger/debts', [debt]);

@@ -100,6 +100,7 @@ test.each<[string, Partial<Sale>]>([
   ['$11.40 of the chargeback is covered', { payout: { ...no_payout, covered: 11.4 } }],
   ['$11.40 was kept to cover a chargeback', { payout: { ...no_payout, withheld: 11.4 } }],
   ['$19.00 has been released. $19.00 has to be given back', { payout: { ...no_payout, released: 19, debt: 19 } }],
+  ['Payment charged back, appeal open', { disputes: [{ id: 'du_1', status: 'lost', amount: 20, underAppeal: true }] }],
   [`evidence is due by ${time}`, { disputes: [{ id: 'du_1', status: 'open', amount: 20, answerBy: at }] }],
   ['until the operator has reviewed it', { needsReview: true }],
   ['The resale was undone', { operatorRefunds: true, items: [itemOf('Gala', { status: 'void', toReseller: true })] }],

@@ -25,6 +25,8 @@ interface Description {
   actions?: (report: (result: string) => void) => ReactNode; // other than decisions
 }
 
+const waysToPay = ({ chargedBack }: Debt): Decision[] => (chargedBack ? ['record'] : ['pay', 'record']);
+
 export function Debts({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
   const describe = (debt: Debt): Description => ({
@@ -34,12 +36,13 @@ export function Debts({ token }: { token: string }): ReactNode {
       debt.awaitsCover && 'The refund waits for the payee’s money.',
       isUnderWay(debt) && 'The refund is under way.',
       debt.owed > 0 && debt.disputeOpen && 'The buyer’s bank is deciding a dispute. Do not pay in another way until it has.',
+      debt.owed > 0 && debt.chargedBack && 'The card takes no refund after a chargeback.',
       debt.owed > 0 && debt.failure && `The last refund failed: ${readable(debt.failure)}.`,
       debt.payeeDebt > 0 && `The payee owes ${money(debt.payeeDebt, currency)}.`,
       debt.advanced > 0 && `The shop has advanced ${money(debt.advanced, currency)} of it.`,
     ],
     warning: debt.needsReview && 'Under review: its money had gone wrong before the upgrade, and none moves automatically until you decide.',
-    decisions: [...(isPayable(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
+    decisions: [...(isPayable(debt) ? waysToPay(debt) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
     amount: debt.owed,
   });
   return <PaymentList title="Debts and orders under review" none="No order has a debt or needs a review." pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
@@ -47,9 +50,9 @@ export function Debts({ token }: { token: string }): ReactNode {
 
 export function Disputes({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
-  const describe = ({ id, status, amount, reason, answerBy }: OpenDispute): Description => ({
+  const describe = ({ id, status, amount, reason, answerBy, underAppeal }: OpenDispute): Description => ({
     key: id,
-    sentences: [`${status === 'inquiry' ? 'Inquiry' : 'Dispute'} over ${money(amount, currency)}${reason && ` (${readable(reason)})`}.`, 'Submit evidence in Stripe’s dashboard.'],
+    sentences: [`${status === 'inquiry' ? 'Inquiry' : underAppeal ? 'Appeal against a lost dispute' : 'Dispute'} over ${money(amount, currency)}${reason && ` (${readable(reason)})`}.`, 'Submit evidence in Stripe’s dashboard.'],
     warning: answerBy && `Answer by ${when(answerBy)}.`,
   });
   return <PaymentList title="Open disputes" none="No dispute is open." pages={usePayments<OpenDispute>('disputes', token)} describe={describe} token={token} />;

@@ -1,0 +1,99 @@
+#include "actors/market/ledger/restore_notices.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/sales/clearing.hpp"
+#include "actors/market/sales/order_service.hpp"
+
+namespace usher {
+namespace restore_notices {
+namespace {
+
+using Notices = std::map<MailId, Mail::Queue>;
+
+// An open dispute counts, because an appeal looks like one to a shop that has not seen the loss.
+bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment || order.is_called_off) return false;
+  const auto is_later_win = [&](const Dispute& each) {
+    return each.status == Dispute::Status::won && each.changed_at > times.backup_end;
+  };
+  const auto is_later_bounce = [&](const Refund& each) {
+    return each.origin == Refund::Origin::dashboard && each.has_bounced() &&
+           each.at > times.backup_end;
+  };
+  return payment->has_dispute_in(Dispute::Status::open) ||
+         std::ranges::any_of(payment->disputes, is_later_win) ||
+         std::ranges::any_of(payment->refunds, is_later_bounce);
+}
+
+Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
+  const auto cleared =
+      co_await clear_order(call.market, row.state.clearer(), row.id, call.deadline());
+  if (!cleared) co_return tl::unexpected{cleared.error()};
+  const Order::State& order = *cleared->state;
+  Notices notices;
+  const auto add = [&](MailKind kind, const UserId& to, const OrderId& about, Money amount) {
+    const auto origin =
+        std::hash<std::string>{}(std::string{name_of(kind)} + about.hex() + to.text);
+    notices[MailId::mint(restored_at, about.slot(), origin)] = {
+        {kind, to, about.hex(), order.ticket.title, amount}, {}, about};
+  };
+  for (const LineItem& line : order.items()) {
+    const auto read =
+        co_await task_of(call.market.tickets, &TicketService::get, line.ticket, call.deadline());
+    if (!read) co_return tl::unexpected{read.error()};
+    const Ticket::State& ticket = *read->state;
+    if (ticket.valid_code() && ticket.sale()->order == row.id && !ticket.admission &&
+        !order.find_return(line.ticket))
+      add(MailKind::tickets_restated, ticket.sale()->holder.value_or(order.buyer), row.id, {});
+    if (is_passed_on(order, line.ticket)) continue;
+    for (const Ticket::Resold& link : ticket.resales) {
+      if (!link.by_payout) continue;
+      const auto resale =
+          co_await task_of(call.market.orders, &OrderService::get, link.to, call.deadline());
+      if (!resale) co_return tl::unexpected{resale.error()};
+      const Order::State& sold = *resale->state;
+      if (proceeds_of(sold) > Money{})
+        add(MailKind::resale_restated, sold.resale.value().reseller, link.to, withheld_of(sold));
+    }
+  }
+  co_return notices;
+}
+
+}  // namespace
+}  // namespace restore_notices
+
+bool needs_restore_notices(const RestoreTimes& times, const Order::State& order) {
+  return times.has_undone_resale(order) || restore_notices::may_have_missed_a_return(times, order);
+}
+
+Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row) {
+  const Order::State& order = row.state;
+  restore_notices::Notices notices;
+  if (times.has_undone_resale(order)) {
+    const auto& resale = order.resale.value();
+    notices[MailId{row.id.bytes()}] = {{lost_resale_mail(resale.by_payout), resale.reseller,
+                                        order.ticket.id.hex(), order.ticket.title},
+                                       {},
+                                       row.id};
+  } else {
+    auto found = co_await restore_notices::restate_sale(call, times.restored_at, row);
+    if (!found) co_return tl::unexpected{found.error()};
+    notices = *std::move(found);
+  }
+  for (const auto& [id, notice] : notices) {
+    const Mail::Command mail = notice;
+    const auto queued =
+        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
+    if (!queued) co_return tl::unexpected{queued.error()};
+  }
+  co_return std::monostate{};
+}
+
+}  // namespace usher

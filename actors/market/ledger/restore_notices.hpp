@@ -1,0 +1,20 @@
+// The mail that a restored shop owes once it has caught up with the gateway.
+//
+// The gateway reports only the present state of a dispute or a refund. A chargeback that was
+// appealed after the backup therefore changes no ticket and no resale of the restored shop,
+// although the original shop had mailed such changes. So the people concerned are told what holds
+// now.
+#pragma once
+
+#include <variant>
+
+#include "actors/market/ledger/reconciliation_restore.hpp"
+
+namespace usher {
+
+[[nodiscard]] bool needs_restore_notices(const RestoreTimes& times, const Order::State& order);
+
+// A repeat after the same restore sends no second mail.
+Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row);
+
+}  // namespace usher
