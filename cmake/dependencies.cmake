@@ -51,6 +51,8 @@ target_compile_definitions(dep_asio INTERFACE ASIO_DISABLE_AWAITABLE_FRAME_RECYC
 if(USHER_TESTS)
   find_package(doctest REQUIRED)
   usher_dependency(dep_doctest doctest::doctest)
+  # This compiles faster. An exception inside an assertion then ends the test case as it fails.
+  target_compile_definitions(dep_doctest INTERFACE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
   pkg_check_modules(jwt REQUIRED IMPORTED_TARGET libjwt)
   usher_dependency(dep_jwt PkgConfig::jwt)
 endif()

@@ -10,12 +10,14 @@ from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
+# From this version on, the checks skip system headers, which saves a third of the time.
+PROGRAM = "clang-tidy-22"
 COMPILE_COMMANDS = Path("build/dev/compile_commands.json")
 ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
 # These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
 # lists that the runtime has, and the runtime's tests and the races define their own actors.
 SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters",
-            "tests/explore/races": "races"}
+            "tests/explore/races/right": "right_races", "tests/explore/races": "races"}
 # A tenth of the analyzer's usual depth takes a quarter of the time. The quick lint sets less.
 ANALYZER_NODES = os.environ.get("USHER_ANALYZER_NODES", "20000")
 ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_NODES}"]
@@ -53,7 +55,7 @@ def run(files: list[Path]) -> str:
             f'#include "{file}"  // NOLINT(bugprone-suspicious-include)\n' for file in files))
         reported = "|".join(re.escape(str(file)) for file in files)
         done = subprocess.run(
-            ["clang-tidy", "--quiet", f"--header-filter=/({reported})$", str(unit), "--",
+            [PROGRAM, "--quiet", f"--header-filter=/({reported})$", str(unit), "--",
              *compile_flags(), *ANALYZER_DEPTH], text=True, capture_output=True)
     if done.returncode == 0:
         return ""

@@ -3,6 +3,7 @@ add_executable(blog_tests rules_test.cpp queries_test.cpp golden_test.cpp sim_te
                $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(blog_tests PRIVATE usher_blog usher_sim_world dep_doctest)
 usher_unity(blog_tests)
+target_compile_options(blog_tests PRIVATE ${compiled_quickly})
 add_test(NAME blog COMMAND blog_tests)
 set_tests_properties(blog PROPERTIES TIMEOUT 300)
 

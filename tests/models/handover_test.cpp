@@ -105,12 +105,12 @@ class Handover {
 }  // namespace
 
 TEST_CASE("the first revision contains every acknowledged ballot") {
-  CHECK(explore(Handover{Mutant::none}).wrong == "");
+  CHECK(models::explore(Handover{Mutant::none}).wrong == "");
 }
 
 TEST_CASE("a handover that does not stop ballots or wait for a quorum loses a change") {
   for (const Mutant mutant : {Mutant::ballots_continue, Mutant::awaits_no_reports})
-    CHECK(explore(Handover{mutant}).wrong.find("is lost") != std::string::npos);
+    CHECK(models::explore(Handover{mutant}).wrong.find("is lost") != std::string::npos);
 }
 
 }  // namespace handover_test

@@ -51,6 +51,7 @@ if(TARGET usher_raft)
                  $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(payment_sim_tests PRIVATE usher_moving_cluster dep_doctest)
   usher_unity(payment_sim_tests)
+  target_compile_options(payment_sim_tests PRIVATE ${compiled_quickly})
   in_the_background(payment_sim)
 
   add_executable(placement_sim_tests placement/moves_test.cpp $<TARGET_OBJECTS:usher_test_main>)

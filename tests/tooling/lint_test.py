@@ -13,7 +13,7 @@ source_files | python3 -B scripts/lint/new_files.py | python3 -B scripts/lint/li
 class Lint(Sandbox):
     def setUp(self):
         super().setUp()
-        self.need("git", "clang-tidy", "flake8", "mypy", "shellcheck")
+        self.need("git", "clang-tidy-22", "flake8", "mypy", "shellcheck")
         shutil.copytree(SOURCE / "scripts", self.folder / "scripts")
         for name in [".clang-tidy", "tests/.clang-tidy", ".flake8", ".mypy.ini"]:
             self.write(name, (SOURCE / name).read_text())
