@@ -94,8 +94,10 @@ struct PaymentComparison {
         report("refund_mismatch", record.id, "the refund has another status at the gateway");
       return;
     }
-    report("refund_mismatch", record.id,
-           "a refund of " + scope.text(record.amount) + " is not in the journal");
+    report(
+        "refund_mismatch", record.id,
+        (record.refund_status == Refund::Status::failed ? "a failed refund of " : "a refund of ") +
+            scope.text(record.amount) + " is not in the journal");
   }
 
   void check_dispute(const GatewayRecord& record) const {
@@ -110,6 +112,8 @@ struct PaymentComparison {
         known->amount != record.amount)
       report("dispute_mismatch", record.id,
              "the dispute has another status or amount at the gateway");
+    else if (payment.books && record.is_appeal && known->status != Dispute::Status::lost)
+      report("dispute_mismatch", record.id, "the dispute's appeal is not in the journal");
     else if (payment.books && known->has_new_deadline(record.answer_by))
       report("dispute_mismatch", record.id, "the dispute's deadline is not in the journal");
   }

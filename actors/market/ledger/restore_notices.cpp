@@ -16,7 +16,6 @@ namespace {
 
 using Notices = std::map<MailId, Mail::Queue>;
 
-// An open dispute counts, because an appeal looks like one to a shop that has not seen the loss.
 bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment || order.is_called_off) return false;
@@ -27,8 +26,7 @@ bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& ord
     return each.origin == Refund::Origin::dashboard && each.has_bounced() &&
            each.at > times.backup_end;
   };
-  return payment->has_dispute_in(Dispute::Status::open) ||
-         std::ranges::any_of(payment->disputes, is_later_win) ||
+  return std::ranges::any_of(payment->disputes, is_later_win) ||
          std::ranges::any_of(payment->refunds, is_later_bounce);
 }
 

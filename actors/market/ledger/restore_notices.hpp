@@ -1,7 +1,7 @@
 // The mail that a restored shop owes once it has caught up with the gateway.
 //
 // The gateway reports only the present state of a dispute or a refund. A chargeback that was
-// appealed after the backup therefore changes no ticket and no resale of the restored shop,
+// reversed after the backup therefore changes no ticket and no resale of the restored shop,
 // although the original shop had mailed such changes. So the people concerned are told what holds
 // now.
 #pragma once

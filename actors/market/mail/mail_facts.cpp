@@ -80,6 +80,9 @@ OrderNow order_now(const Order::State& order) {
   now.is_unpaid = order.status != Order::Status::complete;
   now.has_resold = std::ranges::any_of(
       order.resold, [&](const TicketResale& each) { return !is_forfeited(order, each.ticket); });
+  now.is_undone = std::ranges::all_of(order.items(), [&](const LineItem& item) {
+    return is_passed_on(order, item.ticket) && !order.find_return(item.ticket)->void_reason;
+  });
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
       if (is_forfeited(order, item.ticket)) ++now.places;

@@ -282,12 +282,19 @@ class Letter {
                   request_.about)
             : line(
                   "The buyer's bank has taken back {amount} for \"{name}\".\nIt is deducted from "
-                  "the sale, unless a resale of the ticket covers it.") +
+                  "the sale, unless a resale of the ticket covers it. The link shows what you keep "
+                  "or owe.") +
                   order_line();
     return {say("Payment charged back: {title}"), text + double_return_line() + link(sales_page())};
   }
 
   [[nodiscard]] MailText won_dispute() const {
+    if (details_.order.is_undone)
+      return {say("Dispute closed: {title}"),
+              line("The buyer's bank has closed its case about {amount} for \"{name}\".\nThe "
+                   "ticket had already gone back to its reseller or on sale, so this sale stays "
+                   "undone. Its buyer is refunded, and you get no proceeds from it.") +
+                  order_line() + link(sales_page())};
     return {
         say("Dispute closed: {title}"),
         line("The buyer's bank has closed its case about {amount} for \"{name}\", and keeps none "
@@ -300,7 +307,9 @@ class Letter {
     std::string text =
         line("Your bank has taken back {amount} of your payment for \"{name}\".") + validity_line();
     if (details_.order.has_resold && !details_.order.is_called_off)
-      text += line("A ticket that was resold stays with its new holder.");
+      text += line(
+          "A ticket that was resold stays with its new holder, unless their payment goes back "
+          "too.");
     return {say("Your payment was charged back: {title}"), text + order_link()};
   }
 
@@ -329,11 +338,12 @@ class Letter {
   [[nodiscard]] MailText restatement() const {
     const std::string cause = line(
         "The shop had a technical fault, and has checked a disputed or refunded payment for "
-        "\"{name}\" again. If an earlier mail about a chargeback or refund said something else, "
-        "this one replaces it.");
+        "\"{name}\" again. This corrects any earlier mail about what that meant for the tickets.");
     if (request_.kind == MailKind::tickets_restated)
       return {say("Your tickets are valid: {title}"),
-              cause + line("You hold valid tickets from that purchase. The link shows them.") +
+              cause +
+                  line("You hold valid tickets from that purchase. The link shows them. If it "
+                       "shows one that you had given away, please give it again.") +
                   attachment() + wallet_link()};
     return {
         say("Your resale stands: {title}"),
@@ -342,8 +352,7 @@ class Letter {
                  "refund. A code that you were sent for such a return does not work.") +
             (request_.amount == Money{}
                  ? line("None of your proceeds is withheld to cover an earlier purchase of that "
-                        "ticket. You get another mail if that changes. An open dispute can still "
-                        "delay their payout.")
+                        "ticket. You get another mail if that changes.")
                  : line("In total, {amount} of your proceeds covers an earlier purchase of "
                         "that ticket, so you do not keep this amount.")) +
             order_line() + link(sales_page())};
@@ -580,7 +589,8 @@ MailText Letter::text() const {
                    "tickets are not valid, also if you have passed them on.\n{amount} will be "
                    "refunded to the card that you paid with. With any earlier refunds, that is all "
                    "that you paid. If you have disputed the payment, your bank decides first. If "
-                   "it returns only a part, contact the shop for the rest.\nThis is on sale now:",
+                   "it returns only a part, contact the shop for the rest.\nSee what the shop has "
+                   "on sale now:",
                    request_.about) +
                   url("/")};
     case MailKind::sale_lost:

@@ -31,6 +31,7 @@ struct OrderNow {
   bool is_lost = false;            // by a restore
   bool is_unpaid = false;
   bool has_resold = false;
+  bool is_undone = false;  // all its tickets have gone back to a reseller or on sale, for a refund
 };
 
 struct MailDetails {

@@ -127,7 +127,10 @@ void drop_added_fields(GatewayReply& reply) {
   if (auto* listed = std::get_if<RefundsReport>(report))
     for (RefundReport& refund : listed->refunds) refund.purpose.reset();
   if (auto* listed = std::get_if<DisputesReport>(report))
-    for (Dispute& dispute : listed->disputes) dispute.answer_by.reset();
+    for (Dispute& dispute : listed->disputes) {
+      dispute.answer_by.reset();
+      dispute.is_under_appeal.reset();
+    }
 }
 
 }  // namespace

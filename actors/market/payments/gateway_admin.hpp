@@ -83,6 +83,7 @@ struct GatewayRecord {
   RefundId refund = {};
   Refund::Status refund_status = Refund::Status::pending;
   Dispute::Status dispute_status = Dispute::Status::open;
+  bool is_appeal = false;  // of an open dispute
   std::optional<TimeMs> answer_by = {};
   std::string destination = {};
 

@@ -65,6 +65,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
     case GatewayRecord::Kind::dispute:
       return parse_dispute(object, currency).map([&](const Dispute& dispute) {
         record.dispute_status = dispute.status;
+        record.is_appeal = dispute.is_under_appeal.has_value();
         record.answer_by = dispute.answer_by.as_optional();
         return dispute.amount;
       });
@@ -160,9 +161,12 @@ Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
   const auto status = text_at(object, "status");
   if (status == "warning_needs_response" || status == "warning_under_review")
     return with(Dispute::Status::inquiry);
-  if (status == "needs_response" || status == "under_review" || status == "appeal_needs_response" ||
-      status == "appeal_under_review")
-    return with(Dispute::Status::open);
+  if (status == "needs_response" || status == "under_review") return with(Dispute::Status::open);
+  if (status == "appeal_needs_response" || status == "appeal_under_review") {
+    Dispute appeal = with(Dispute::Status::open);
+    appeal.is_under_appeal = true;
+    return appeal;
+  }
   if (status == "won" || status == "warning_closed") return with(Dispute::Status::won);
   if (status == "prevented") return prevented_status(object).map(with);
   if (status == "lost") return with(Dispute::Status::lost);

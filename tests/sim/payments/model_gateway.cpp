@@ -85,7 +85,10 @@ GatewayReport ModelGateway::execute(const Order::GatewayCall& call) {
       return RefundsReport{{}, call.amount};
     case GatewayEndpoint::list_disputes: {
       DisputesReport report{entry.disputes};
-      if (entry.is_under_appeal) report.disputes.back().status = Dispute::Status::open;
+      if (entry.is_under_appeal) {
+        report.disputes.back().status = Dispute::Status::open;
+        report.disputes.back().is_under_appeal = true;
+      }
       return report;
     }
     case GatewayEndpoint::reverse_transfer:

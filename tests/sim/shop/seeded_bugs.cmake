@@ -36,7 +36,7 @@ seed(only_first_ticket_told "tell.tickets.push_back({seat.ticket,"
 # Refunds and disputes
 seed(commission_is_a_cent_short "money.commission = fee_left(order, payment, total - money.kept)"
      "RIGHT - (BUG && money.kept > 0 && money.kept < total && payment.terms.fee.minor > 0)")
-seed(disputes_are_ignored "if (is_news) change" "if (is_news && !BUG) change")
+seed(disputes_are_ignored "if (!is_news) return" "if (!is_news || BUG) return")
 seed(debt_is_not_retried "const DurationMs after_refusal_ms" "if (BUG) return false; RIGHT")
 seed(resale_covers_nothing "return std::min(shortfall_of_line(" "if (BUG) return {}; RIGHT")
 seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")

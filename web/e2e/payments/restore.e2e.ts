@@ -278,12 +278,14 @@ test('everybody hears of an appeal that was won, also through the reconciliation
   expect(await notice(first, /^Your resale stands/)).toContain('None of your proceeds');
 });
 
-test.each(['won', 'won after a backup during the dispute', 'still under appeal', 'a dashboard refund that failed'])('mail about a chargeback that a restore has lost is corrected once: %s', async (outcome) => {
+const outcomes = ['won', 'won, with a backup during the dispute', 'under appeal', 'under appeal, with a backup during the dispute', 'one refund that failed', 'two refunds that failed'];
+
+test.each(outcomes)('after a restore, the last mail about a resale whose money went back is true: %s', async (outcome) => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
   const { ledger, webhooks } = shop.stripe;
   const { first, second, buy, resell } = await Parties.gather(shop);
-  const { intent, ticketId } = await resell(await buy(first));
+  const { intent, ticketId, sale, debt } = await resell(await buy(first));
   const [reseller, buyer, holder] = [await addressOf(first), await addressOf(second), await addressOf({ caller: await shop.person() })];
   await expect.poll(async () => (await second.caller.call('POST', `/api/tickets/${ticketId}/transfer`, { email: holder })).status).toBe(200);
   const early = outcome.includes('during') ? ledger.openDispute(intent) : undefined;
@@ -292,7 +294,7 @@ test.each(['won', 'won after a backup during the dispute', 'still under appeal',
 
   const dispute = outcome.includes('refund') ? undefined : (early ?? ledger.openDispute(intent));
   if (dispute) ledger.closeDispute(dispute, 'lost');
-  else ledger.createRefund({ payment_intent: intent.id });
+  else for (const amount of outcome.startsWith('one') ? [6000] : [2000, 4000]) ledger.createRefund({ payment_intent: intent.id, amount });
   await inbox.take(reseller, /^Your ticket is back/);
   await inbox.take(holder, /^Ticket no longer valid/);
   await expect.poll(() => webhooks.pending).toBe(0);
@@ -302,10 +304,21 @@ test.each(['won', 'won after a backup during the dispute', 'still under appeal',
   if (dispute && outcome.startsWith('won')) ledger.closeDispute(dispute, 'won');
 
   await recover(shop);
-  expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('the ticket did not return to you');
-  await inbox.take(holder, /^Your tickets are valid/);
-  if (outcome.startsWith('won')) await inbox.take(buyer, /^Your dispute is closed/);
-  if (!dispute) await inbox.take(buyer, /^Your refund has failed/);
+  if (/^(won|two)/.test(outcome)) {
+    expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('the ticket did not return to you');
+    await inbox.take(holder, /^Your tickets are valid/);
+    await inbox.take(buyer, dispute ? /^Your dispute is closed/ : /^Your refund has failed/);
+  } else {
+    await inbox.take(reseller, /^Your ticket is back/);
+    await inbox.take(holder, /^Ticket no longer valid/);
+    if (dispute) expect(await sale()).toMatchObject({ disputes: [{ status: 'lost', underAppeal: true }] });
+    else await expect.poll(debt).toMatchObject({ owed: 60 });
+  }
+  if (dispute && outcome.startsWith('under')) {
+    ledger.closeDispute(dispute, 'won');
+    expect((await inbox.take(reseller, /^Dispute closed/)).text).toContain('you get no proceeds');
+    await expect.poll(sale).toMatchObject({ refunded: 60 });
+  }
   await expectBooksAgree(shop);
   expect([reseller, holder].flatMap((address) => inbox.subjectsFor(address)).join()).not.toMatch(/stands|are valid/);
 });

@@ -57,6 +57,15 @@ void observe_refund(OrderChange& change, const RefundReport& report) {
   // A restored order may have planned the same refund in another way.
   if (report.purpose && !report.purpose->reverses_transfer) refund.reverses_transfer = false;
   refund.reference = report.reference;
+  // A refund of the whole sale in the dashboard takes the tickets back and leaves a debt when it
+  // fails, whether or not the order had seen it succeed.
+  if (known == refunds.end() && refund.origin == Refund::Origin::dashboard &&
+      report.status == Refund::Status::failed && report.amount == change.order().total() &&
+      change.payment().books && change.payment().status == Order::PaymentStatus::captured) {
+    refund.status = Refund::Status::pending;
+    change.record<Order::RefundChanged>(refund);
+    take_back_tickets(change);
+  }
   refund.status = report.status;
   refund.failure = report.failure;
   change.record<Order::RefundChanged>(std::move(refund));
@@ -91,7 +100,8 @@ void observe_refusal(OrderChange& change, const RefundId& id, const RefusalRepor
 // a later deadline.
 bool supersedes(const Dispute& report, const Dispute& known) {
   if (report.status > known.status) return true;
-  if (report.status == known.reported_status()) return known.has_new_deadline(report.answer_by);
+  if (report.reported_status() == known.reported_status())
+    return known.has_new_deadline(report.answer_by);
   if (known.status != Dispute::Status::won && report.status == Dispute::Status::inquiry)
     return false;
   return report.changed_at == known.changed_at ||
@@ -100,14 +110,20 @@ bool supersedes(const Dispute& report, const Dispute& known) {
 
 void observe_dispute(OrderChange& change, Dispute report) {
   const Dispute* known = change.payment().find_dispute(report.reference);
+  const bool was_lost = known != nullptr && known->status == Dispute::Status::lost;
+  const bool is_appeal =
+      report.status == Dispute::Status::open && (was_lost || report.is_under_appeal.has_value());
+  report.is_under_appeal.reset();
+  // Release 0.3.0 may have to read a payment without books, and it knows no appeals.
+  if (!change.payment().books && was_lost && is_appeal) return;
+  if (change.payment().books &&
+      (is_appeal || (was_lost && report.status == Dispute::Status::lost))) {
+    report.is_under_appeal = is_appeal;
+    report.status = Dispute::Status::lost;
+  }
   const bool is_news =
       known ? supersedes(report, *known) : change.payment().disputes.size() < reported_records_max;
   if (!is_news) return;
-  if (known && known->status == Dispute::Status::lost && report.status != Dispute::Status::won) {
-    if (!change.payment().books) return;  // release 0.3.0 could not read it
-    report.is_under_appeal = report.status == Dispute::Status::open;
-    report.status = Dispute::Status::lost;
-  }
   // An appeal does not inherit the deadline of the first round.
   if (known && !report.answer_by && !report.is_under_appeal.value_or(false))
     report.answer_by = known->answer_by;

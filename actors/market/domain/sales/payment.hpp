@@ -111,7 +111,7 @@ struct Dispute {
   // recorded before the report was requested, or 0.
   TimeMs changed_at = 0;
   AddedField<TimeMs, 13> answer_by = {};
-  // The order sets it for a lost dispute, which stays lost meanwhile. False: the appeal has failed.
+  // An order keeps such a dispute as lost. False: the appeal has failed.
   AddedField<bool, 13> is_under_appeal = {};
   bool operator==(const Dispute&) const = default;
 

@@ -39,10 +39,10 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
   return (
     <article className={css.sale} aria-label={t`Order ${{ id: sale.orderId }}`}>
       <header>
-        {sale.items.map(({ ticketId, title, status }) => (
+        {sale.items.map(({ ticketId, title, status, toReseller }) => (
           <div key={ticketId} className={css.actions}>
             <h3 dir="auto">{title}</h3>
-            {status !== 'valid' && status !== 'unpaid' && <p className="soft">{ticketStates()[status]}</p>}
+            {status !== 'valid' && status !== 'unpaid' && <p className="soft">{ticketStates()[toReseller ? 'relisted' : status]}</p>}
           </div>
         ))}
         {sale.show && <p>{occasionText(sale.show)}</p>}
