@@ -60,10 +60,15 @@ bool is_outdated_restatement(const MailRequest& request, const Order::State& ord
          (show->is_cancelled || now >= show->occasion.end());
 }
 
-std::int64_t claimed_back(const Order::Payment& payment) {
+std::int64_t accepted_refunds(const Order::Payment& payment) {
   std::int64_t sum = 0;
   for (const Refund& refund : payment.refunds)
     if (refund.is_accepted()) sum += refund.amount.minor;
+  return sum;
+}
+
+std::int64_t claimed_back(const Order::Payment& payment) {
+  std::int64_t sum = accepted_refunds(payment);
   for (const Dispute& dispute : payment.disputes)
     if (dispute.status != Dispute::Status::won) sum += dispute.amount.minor;
   return sum;
@@ -80,6 +85,10 @@ OrderNow order_now(const Order::State& order) {
   now.is_unpaid = order.status != Order::Status::complete;
   now.has_resold = std::ranges::any_of(
       order.resold, [&](const TicketResale& each) { return !is_forfeited(order, each.ticket); });
+  for (const Order::Payment& payment : order.payments) {
+    now.refunded.minor += accepted_refunds(payment);
+    now.owed.minor -= balances_of(order, payment)[LedgerAccount::owed];
+  }
   now.is_undone = std::ranges::all_of(order.items(), [&](const LineItem& item) {
     return is_passed_on(order, item.ticket) && !order.find_return(item.ticket)->void_reason;
   });

@@ -117,6 +117,12 @@ class Letter {
            '\n';
   }
 
+  [[nodiscard]] std::string resold_line() const {
+    if (!details_.order.has_resold || details_.order.is_called_off) return {};
+    return line(
+        "A ticket that was resold stays with its new holder, unless their payment goes back too.");
+  }
+
   [[nodiscard]] std::string double_return_line() const {
     if (!details_.order.is_returned_twice) return {};
     return line(
@@ -174,23 +180,32 @@ class Letter {
       body = line(
           "{amount} for \"{name}\" is being refunded to the card that you paid with.\nYour bank "
           "may take several days to show it.");
-    return {say("Refund: {title}"), body + validity_line() + order_link()};
+    return {say("Refund: {title}"), body + validity_line() + resold_line() + order_link()};
   }
 
   // The opening puts a late one under review, so it is not retried by itself.
   [[nodiscard]] MailText returned_refund() const {
     if (request_.by_operator)
-      return {say("Your refund has failed: {title}"),
-              line("The refund of {amount} for \"{name}\" did not reach your card.\nIt is not sent "
-                   "again automatically. Please contact the shop if you are still "
-                   "waiting for this money.") +
-                  validity_line() + order_link()};
+      return {
+          say("Your refund has failed: {title}"),
+          line("One attempt to refund {amount} for \"{name}\" did not reach your card.\nWithout "
+               "it, the refunds of this order come to {text}. If you expect more, please contact "
+               "the shop, which does not repeat this refund automatically.",
+               details_.refunded) +
+              validity_line() + order_link()};
     if (request_.is_late)
       return {say("Your refund is delayed: {title}"),
               line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
                    "shop.\nUnless the shop has paid you in another way, you are still owed this "
                    "money. Please contact the shop.") +
                   order_link()};
+    if (const Money owed = details_.order.owed; owed > Money{} && owed < request_.amount)
+      return {say("Your refund is delayed: {title}"),
+              line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
+                   "shop.\nYou are still owed {text} of it, and the shop will try again. If your "
+                   "card is closed, contact the shop.",
+                   details_.owed) +
+                  resold_line() + order_link()};
     return {say("Your refund is delayed: {title}"),
             line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
                  "shop.\nYou are still owed this money, and the shop will try again. If your "
@@ -304,13 +319,9 @@ class Letter {
   }
 
   [[nodiscard]] MailText buyers_chargeback() const {
-    std::string text =
-        line("Your bank has taken back {amount} of your payment for \"{name}\".") + validity_line();
-    if (details_.order.has_resold && !details_.order.is_called_off)
-      text += line(
-          "A ticket that was resold stays with its new holder, unless their payment goes back "
-          "too.");
-    return {say("Your payment was charged back: {title}"), text + order_link()};
+    return {say("Your payment was charged back: {title}"),
+            line("Your bank has taken back {amount} of your payment for \"{name}\".") +
+                validity_line() + resold_line() + order_link()};
   }
 
   [[nodiscard]] MailText reversed_chargeback() const {
@@ -364,6 +375,8 @@ class Letter {
               line("{amount} of your proceeds for \"{name}\" has been taken back from your Stripe "
                    "account.\nThis happens when a sale, or the purchase before a resale, is "
                    "refunded or charged back.") +
+                  line("If that has been undone, as by a won appeal, you are paid this amount "
+                       "again. The link shows the present amounts.") +
                   order_line() + link(sales_page())};
     return {
         say("Payout taken back"),

@@ -32,6 +32,8 @@ struct OrderNow {
   bool is_unpaid = false;
   bool has_resold = false;
   bool is_undone = false;  // all its tickets have gone back to a reseller or on sale, for a refund
+  Money refunded = {};     // with the refunds that are pending
+  Money owed = {};
 };
 
 struct MailDetails {
@@ -56,6 +58,8 @@ struct MailDetails {
   std::string seat = {};
   bool has_lost_account = false;  // by a restore
   bool is_on_resale = false;      // a ticket that has come back
+  std::string refunded = {};      // these two are those of `order`, with their currency
+  std::string owed = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

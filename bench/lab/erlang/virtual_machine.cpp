@@ -97,7 +97,7 @@ std::span<const Frame> VirtualMachine::receive() {
   const auto room = std::as_writable_bytes(std::span{replies_});
   std::size_t size = 0;
   while (size == 0 || size % sizeof(Frame) != 0)
-    // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection)
+    // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): calls take turns on purpose
     size += transferred(::recv(socket_, &room[size], room.size() - size, 0));
   return {replies_.data(), size / sizeof(Frame)};
 }

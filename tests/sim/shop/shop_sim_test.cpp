@@ -168,21 +168,21 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
     Seed first_seed;  // the search keeps its kind of payouts
   };
   const std::vector<Bug> bugs{{"challenge_is_success", "charges", 1},
-                              {"intent_stays_payable", "orders", 4},
+                              {"intent_stays_payable", "orders", 12},
                               {"only_first_ticket_told", "places", 4},
-                              {"commission_is_a_cent_short", "ledger", 1},
-                              {"disputes_are_ignored", "resales", 13},
+                              {"commission_is_a_cent_short", "ledger", 5},
+                              {"disputes_are_ignored", "resales", 25},
                               {"debt_is_not_retried", "parties", 1},
                               {"resale_covers_nothing", "ledger", 1},
                               {"reseller_loses_ticket", "holders", 1},
-                              {"shop_advances_refunds", "advances", 6},
+                              {"shop_advances_refunds", "advances", 14},
                               {"payee_keeps_refunded_share", "parties", 6},
                               {"release_ignores_show", "payouts", 1},
-                              {"blocked_payee_is_paid", "blocks", 1},
+                              {"blocked_payee_is_paid", "blocks", 9},
                               {"any_code_admits", "door", 1},
                               {"first_scan_is_ignored", "door", 1},
                               {"dispute_allows_resale", "resales", 1},
-                              {"used_resale_is_refunded", "used resales", 1},
+                              {"used_resale_is_refunded", "used resales", 13},
                               {"refund_has_no_credit_note", "invoices", 1}};
   for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
       seeded_bug = bug.name;

@@ -784,3 +784,22 @@ test('a show is cancelled again after a restore, although its first cancellation
   do expect((await inbox.take(address, /^Refund/)).text).toMatch(/^100\.00 USD/);
   while (inbox.subjectsFor(address).some((subject) => subject.startsWith('Refund')));
 });
+
+test('mail about a failed dashboard refund says what was repaid, or what is still owed', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { ledger, webhooks } = shop.stripe;
+  const { first, second, buy, places, resell } = await Parties.gather(shop);
+  const [pair, repaid] = [await buy(first, places(2)), await buy(second)];
+  await resell(pair);
+  await expect.poll(() => webhooks.pending).toBe(0);
+  const restore = await shop.backUp();
+  await restore();
+  const part = { payment_intent: repaid.intent.id, amount: 2501 };
+  for (const refund of [part, { payment_intent: pair.intent.id }]) ledger.failRefund(ledger.createRefund(refund));
+  ledger.createRefund(part);
+  await recover(shop);
+  expect((await inbox.take(await addressOf(second), /^Your refund has failed/)).text).toContain('come to 25.01 USD');
+  expect((await inbox.take(await addressOf(first), /^Your refund is delayed/)).text).toMatch(/200\.00[^]*still owed 100\.00 USD of it/);
+  await expect.poll(pair.debt).toMatchObject({ owed: 100 });
+});
