@@ -292,8 +292,10 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.overtaken = facts.overtaken;
   details.is_on_resale = facts.is_on_resale;
   details.order = facts.order;
-  details.refunded = language.amount(facts.order.refunded, options_.currency);
-  details.owed = language.amount(facts.order.owed, options_.currency);
+  if (request.kind == MailKind::refund_returned) {
+    details.refunded = language.amount(facts.order.refunded, options_.currency);
+    details.owed = language.amount(facts.order.owed, options_.currency);
+  }
   if (facts.show) {
     details.occasion = facts.show->occasion;
     details.is_taken_down = facts.show->is_taken_down;
