@@ -11,10 +11,13 @@ const phone = { viewport: { width: 390, height: 844 } } as const;
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor();
 
+// Another language installs another worker, which fills the cache before it takes over the page.
 const keptLanguages = (page: Page) =>
   page.evaluate(async () => {
+    const worker = navigator.serviceWorker.controller;
+    const isReady = worker?.state === 'activated' && worker.scriptURL.endsWith(`language=${document.documentElement.lang}`);
     const name = (await caches.keys()).find((each) => each.startsWith('usher-page-'));
-    const files = name && navigator.serviceWorker.controller ? await (await caches.open(name)).keys() : [];
+    const files = name && isReady ? await (await caches.open(name)).keys() : [];
     return files.flatMap(({ url }) => /messages\.(\w+\.\w+)/.exec(url)?.[1] ?? []).sort();
   });
 
