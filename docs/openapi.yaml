@@ -4677,7 +4677,7 @@ paths:
               type: object
               required: [returnUrl]
               properties:
-                returnUrl: {type: string, format: uri, maxLength: 2000, description: A page of this site.}
+                returnUrl: {type: string, format: uri, maxLength: 2000, description: "A page of this site, or one under `server.public_url`."}
                 country: {type: string, pattern: '^[A-Za-z]{2}$', description: Only used when the account is created.}
       responses:
         '201':

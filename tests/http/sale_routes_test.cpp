@@ -127,6 +127,7 @@ TEST_CASE("a webhook needs a configured secret and a valid signature") {
 TEST_CASE("onboarding returns only to this site") {
   auto options = strict_options();
   options.connect = true;
+  options.public_url = "https://tickets.example";
   ApiClient api{options};
   const auto onboard = [&](const std::string& url, const char* country = "DE") {
     return api
@@ -135,11 +136,13 @@ TEST_CASE("onboarding returns only to this site") {
         .status;
   };
   for (const char* url : {"", "/sales", "https://other.example/",
-                          "https://shop.example@other.example/", "javascript://shop.example/"})
+                          "https://shop.example@other.example/", "javascript://shop.example/",
+                          "https://tickets.example.org/", "https://tickets.example@other.example/"})
     CHECK_MESSAGE(onboard(url) == 400, url);
   CHECK(onboard("https://shop.example/" + std::string(2'000, 'a')) == 400);
   CHECK(onboard("https://shop.example/sales", "Germany") == 400);
   CHECK(onboard("https://shop.example/sales") == 503);
+  CHECK(onboard("https://tickets.example/sales") == 503);
 }
 
 TEST_CASE("test payments are marked and stay out of the real totals") {

@@ -89,12 +89,19 @@ struct Onboarding {
   std::string return_url;
 };
 
+// A program may call one node and send the seller back to the shop's public address.
+bool is_page_of_shop(const Context& context, const Request& request, const std::string& url) {
+  const std::string& shop = context.options.public_url;
+  return is_own_url(context.options.origins, request, url) ||
+         (!shop.empty() && (url == shop || url.starts_with(shop + '/')));
+}
+
 Validated<Onboarding> read_onboarding(const Context& context, const Request& request,
                                       const JsonBody& body, const UserId& seller) {
   Complaints complaints;
   auto url = body.text("returnUrl").value_or("");
   if (url.size() > return_url_bytes_max || !std::all_of(url.begin(), url.end(), is_visible) ||
-      !is_own_url(context.options.origins, request, url))
+      !is_page_of_shop(context, request, url))
     complaints.push_back(
         {code::invalid_onboarding, "ReturnUrl must be an absolute URL of this site", "returnUrl"});
   auto country =

@@ -13301,7 +13301,7 @@ export interface operations {
                 "application/json": {
                     /**
                      * Format: uri
-                     * @description A page of this site.
+                     * @description A page of this site, or one under `server.public_url`.
                      */
                     returnUrl: string;
                     /** @description Only used when the account is created. */
