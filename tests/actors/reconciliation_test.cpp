@@ -215,6 +215,16 @@ TEST_CASE_FIXTURE(Sale, "with books, the start and the end of an appeal are diff
   CHECK(differences() == "dispute_mismatch");
 }
 
+TEST_CASE_FIXTURE(Sale, "the buyer of an unknown payment keeps a chargeback during its appeal") {
+  records.push_back(
+      {.id = "ch_2", .amount = price, .payment = PaymentId::mint(1'000, 1, 2), .is_paid = true});
+  GatewayRecord& dispute = add(Kind::dispute, price);
+  dispute.charge = "ch_2";
+  CHECK(differences() == "unknown_payment");
+  dispute.is_appeal = true;
+  CHECK(differences() == "");
+}
+
 TEST_CASE_FIXTURE(Sale, "with books, a reversal that is still due is a debt and no difference") {
   payment.terms.destination = "acct_1";
   payment.books = Books{};

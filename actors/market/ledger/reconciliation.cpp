@@ -259,7 +259,7 @@ Money GatewayLedger::kept_of(const GatewayRecord& charge) const {
   for (const GatewayRecord* record : of_charge(charge.id)) {
     const bool is_refund = record->kind == GatewayRecord::Kind::refund &&
                            record->refund_status != Refund::Status::failed;
-    if (is_refund || record->dispute_status == Dispute::Status::lost) kept -= record->amount.minor;
+    if (is_refund || record->is_chargeback()) kept -= record->amount.minor;
   }
   return {std::max<std::int64_t>(kept, 0)};
 }
@@ -292,8 +292,7 @@ std::vector<UnknownPayment> GatewayLedger::unknown_records() const {
         found.emplace_back(UnknownPayment{record, record.at, kept_of(record)});
     Money undone;
     for (const GatewayRecord* each : of_charge(record.id))
-      if (each->kind == GatewayRecord::Kind::refund ||
-          each->dispute_status == Dispute::Status::lost)
+      if (each->kind == GatewayRecord::Kind::refund || each->is_chargeback())
         undone.minor += each->amount.minor;
     unknown.is_undone = undone >= record.amount;
     for (const auto& related : by_payment_.at(*record.payment))

@@ -93,6 +93,10 @@ struct GatewayRecord {
   std::optional<GatewayPayout> payout = {};
   std::optional<TransferUnits> converted = {};  // the transfer of a charge; then `amount` is zero
 
+  // The buyer keeps the money of a lost dispute during its appeal.
+  [[nodiscard]] bool is_chargeback() const {
+    return dispute_status == Dispute::Status::lost || is_appeal;
+  }
   // Of the transfer of a charge of that size.
   [[nodiscard]] Money reversed_of(Money charged) const {
     return converted ? converted->reversed_of(charged) : amount;

@@ -73,7 +73,10 @@ void Bank::add_records(const Entry& entry, std::vector<GatewayRecord>& records) 
                        .charge = charge,
                        .dispute_status = dispute.status,
                        .answer_by = dispute.answer_by.as_optional()});
-  if (entry.is_under_appeal) records.back().dispute_status = Dispute::Status::open;
+  if (entry.is_under_appeal) {
+    records.back().dispute_status = Dispute::Status::open;
+    records.back().is_appeal = true;
+  }
   if (destination.empty()) return;
   records.push_back({.kind = Kind::transfer,
                      .id = "tr_" + charge,
