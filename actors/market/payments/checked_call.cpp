@@ -125,7 +125,11 @@ void mark_known_decisions(GatewayReply& reply, const Order::Payment& payment) {
 void drop_added_fields(GatewayReply& reply) {
   auto* report = std::get_if<GatewayReport>(&reply);
   if (auto* listed = std::get_if<RefundsReport>(report))
-    for (RefundReport& refund : listed->refunds) refund.purpose.reset();
+    for (RefundReport& refund : listed->refunds) {
+      refund.purpose.reset();
+      refund.at.reset();
+      refund.failed_at.reset();
+    }
   if (auto* listed = std::get_if<DisputesReport>(report))
     for (Dispute& dispute : listed->disputes) {
       dispute.answer_by.reset();

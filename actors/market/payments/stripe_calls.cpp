@@ -1,5 +1,6 @@
 #include "actors/market/payments/stripe_calls.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/market/domain/sales/decline.hpp"
@@ -115,6 +116,12 @@ class PaymentCalls {
 
   GatewayReply list_refunds() {
     GatewayReply reply = list<RefundsReport>("/v1/refunds", parse_refund);
+    if (needs_failure_times(reply)) {
+      GatewayReply timed = list<RefundsReport>("/v1/refunds", parse_refund,
+                                               {{"expand[0]", "data.failure_balance_transaction"}});
+      // A restricted key may lack the permission.
+      if (!std::holds_alternative<Misconfigured>(timed)) reply = std::move(timed);
+    }
     auto* listed = std::get_if<RefundsReport>(std::get_if<GatewayReport>(&reply));
     if (!listed || !could_send_again(*listed)) return reply;
     const Exchange charge{client_.get(charge_path())};
@@ -141,11 +148,13 @@ class PaymentCalls {
   }
 
   template <class Report, class Item>
-  GatewayReply list(const char* path, Parsed<Item> (*parse)(const Json&, const Currency&)) {
+  GatewayReply list(const char* path, Parsed<Item> (*parse)(const Json&, const Currency&),
+                    const Form& options = {}) {
     std::vector<Item> items;
     std::string cursor;
     for (int page = 0; page < pages_per_charge_max; ++page) {
       Form query{{"charge", payment_.detail}, {"limit", "100"}};
+      query.insert(query.end(), options.begin(), options.end());
       if (!cursor.empty()) query.emplace_back("starting_after", cursor);
       const Exchange reply{client_.get(path, query)};
       if (!reply.succeeded()) return reply.failure();
@@ -191,6 +200,19 @@ class PaymentCalls {
   }
 
  private:
+  // Only the time of a failure tells whether the next refund repeated that one or added to it.
+  bool needs_failure_times(const GatewayReply& reply) const {
+    const auto* listed = std::get_if<RefundsReport>(std::get_if<GatewayReport>(&reply));
+    if (!listed || listed->refunds.empty() || !payment_.books) return false;
+    const auto is_new_failure = [&](const RefundReport& report) {
+      return report.is_failed_dashboard_refund() &&
+             std::ranges::none_of(payment_.refunds, [&](const Refund& known) {
+               return known.reference == report.reference && known.has_bounced();
+             });
+    };
+    return std::any_of(listed->refunds.begin(), listed->refunds.end() - 1, is_new_failure);
+  }
+
   // False if all that is owed is on its way, which saves a request for most refunds.
   bool could_send_again(const RefundsReport& listed) const {
     if (!payment_.books) return false;

@@ -137,6 +137,8 @@ Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency) 
                       RefundId::parse(metadata_at(object, "refund")).value_or(RefundId{}),
                       Refund::Status::pending, *amount};
   if (auto purpose = read_purpose(object)) report.purpose = *std::move(purpose);
+  report.at = time_at(object, "created");
+  report.failed_at = time_at(at_path(object, {"failure_balance_transaction"}), "created");
   const auto status = text_at(object, "status");
   if (status == "succeeded") {
     report.status = Refund::Status::succeeded;

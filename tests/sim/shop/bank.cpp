@@ -91,6 +91,7 @@ GatewayReport Bank::create_refund(Entry& entry, const Order::GatewayCall& call) 
   RefundReport& refund = add_refund(entry, call.refund, call.amount);
   refund.status = Refund::Status::pending;
   refund.purpose = call.purpose;
+  refund.at = now_();
   const RefundAt at{entry.payment, entry.refunds.size() - 1};
   if (shop_ < call.amount.minor) {
     count("refund waits for funds");
@@ -119,6 +120,7 @@ void Bank::set_refund_status(const RefundAt& at, Refund::Status status) {
   RefundReport& refund = entry.refunds[at.second];
   if (refund.status == Refund::Status::succeeded) return_to_card(entry, -refund.amount.minor);
   if (status == Refund::Status::succeeded) return_to_card(entry, refund.amount.minor);
+  if (status == Refund::Status::failed) refund.failed_at = now_();
   refund.status = status;
   webhooks.push_back({entry.intent.id, SyncTopic::refunds});
 }
@@ -130,8 +132,12 @@ bool Bank::has_undecided_refund(const PaymentId& payment) const {
 
 void Bank::refund_in_dashboard(const PaymentId& payment, Money amount) {
   Entry& entry = ledger.at(payment);
-  add_refund(entry, {}, amount);
+  add_refund(entry, {}, amount).at = now_();
   return_to_card(entry, amount.minor);
+}
+
+void Bank::fail_refund(const PaymentId& payment, std::size_t index) {
+  set_refund_status({payment, index}, Refund::Status::failed);
 }
 
 void Bank::open_dispute(const PaymentId& payment, Money amount, Dispute::Status status) {

@@ -37,6 +37,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
 
   // ---- what others do
   void refund_in_dashboard(const PaymentId& payment, Money amount) override;
+  void fail_refund(const PaymentId& payment, std::size_t index);
   void open_dispute(const PaymentId& payment, Money amount, Dispute::Status status);
   void decide_dispute(const PaymentId& payment, Dispute::Status status);  // the latest one
   void appeal_dispute(const PaymentId& payment);

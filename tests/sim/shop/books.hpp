@@ -99,6 +99,7 @@ struct Sale {
   Cents refunded_amounts = 0;             // that name no ticket
   Cents paid_by_hand = 0;                 // by the operator, outside the gateway
   bool is_lost = false;                   // by a restore, and then not paid
+  bool was_all_returned = false;          // by dashboard refunds, of which some have failed
   bool is_released = false;
   bool is_advanced = false;
   Cents frozen = 0;  // by a dispute that the shop has known of since `frozen_at`

@@ -1,4 +1,6 @@
 // Money that goes back without the shop's consent: disputes, and refunds in the dashboard.
+#include <algorithm>
+
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -38,6 +40,32 @@ Story lose_appeal(Shop& shop, Sale& sale) {
   shop.count("appeal lost");
   ++shop.books.mails[{MailKind::dispute_lost, sale.payee, sale.id.hex()}];
   co_return co_await tell_shop(shop, sale, SyncTopic::disputes);
+}
+
+bool has_only_own_tickets(const Shop& shop, const Sale& sale) {
+  return shop.books.returned(sale).lost == 0 && sale.paid_by_hand == 0 &&
+         std::ranges::none_of(sale.lines, [](const Line& line) {
+           return line.was_resold || line.is_voided || line.price == 0;
+         });
+}
+
+// Dashboard refunds return the rest of the payment, and then the bank sends one or all of them
+// back. The buyer is owed the price, even if the shop hears of them only afterwards.
+Story refund_all_in_vain(Shop& shop, Sale& sale, Money first_part) {
+  const PaymentId payment = sale.payment.value();
+  const Bank::Entry& charge = shop.bank.ledger.at(payment);
+  const std::size_t first = charge.refunds.size();
+  shop.bank.refund_in_dashboard(payment, first_part);
+  if (charge.kept() > 0) shop.bank.refund_in_dashboard(payment, Money{charge.kept()});
+  const std::size_t end = shop.dice.one_in(2) ? first + 1 : charge.refunds.size();
+  shop.note(sale, "dashboard refunds of the rest, first " + std::to_string(first_part.minor) +
+                      ", of which " + std::to_string(end - first) + " fail");
+  shop.count("dashboard refund failed");
+  sale.was_all_returned = true;
+  co_await shop.client.sleep(100);  // the failures come at a later time
+  if (shop.dice.one_in(3)) co_await tell_shop(shop, sale, SyncTopic::refunds);
+  for (std::size_t index = first; index < end; ++index) shop.bank.fail_refund(payment, index);
+  co_return co_await follow_bank(shop, sale, SyncTopic::refunds);
 }
 
 }  // namespace
@@ -103,6 +131,8 @@ Story decide_dispute(Shop& shop, Sale& sale) {
 Story refund_in_dashboard(Shop& shop, Sale& sale) {
   const Money amount = amount_to_take(shop, sale);
   if (amount == Money{}) co_return Done{};
+  if (has_only_own_tickets(shop, sale) && shop.dice.one_in(2))
+    co_return co_await refund_all_in_vain(shop, sale, amount);
   shop.bank.refund_in_dashboard(*sale.payment, amount);
   shop.note(sale, "dashboard refund of " + std::to_string(amount.minor));
   shop.count("dashboard refund");

@@ -50,7 +50,7 @@ Cents JudgesBooks::commission(Cents total, Cents gone_back) const {
 
 // Nobody gets back more than they paid.
 Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
-  if (sale.is_cancelled() || sale.is_lost) return sale.total();
+  if (sale.is_cancelled() || sale.is_lost || sale.was_all_returned) return sale.total();
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
     if (line.is_refunded || line.is_passed_on)

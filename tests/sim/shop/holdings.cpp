@@ -82,6 +82,7 @@ void JudgesBooks::void_tickets(Sale& sale, const std::vector<TicketId>& tickets)
 
 // Refunds by name end only their own tickets, so free ones stay valid.
 bool JudgesBooks::is_all_returned(const Sale& sale) const {
+  if (sale.was_all_returned) return true;
   return sale.refunded_amounts + returned(sale).unasked() > 0 && due_to_buyer(sale) == sale.total();
 }
 

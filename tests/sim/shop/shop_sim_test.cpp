@@ -41,7 +41,7 @@ const std::vector<std::string> counted_cases{
     // disputes
     "dispute lost", "dispute partly lost", "dispute won", "won on appeal", "payment_disputed",
     "appeal lost", "mail tickets_restated", "mail resale_restated", "late win owed to the buyer",
-    "covered by a resale", "dashboard refund",
+    "covered by a resale", "dashboard refund", "dashboard refund failed",
     // holders
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",

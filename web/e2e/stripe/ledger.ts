@@ -185,7 +185,7 @@ export class Ledger {
     const charge = find(this.charges, refund.charge);
     this.update(charge, { amount_refunded: charge.amount_refunded - refund.amount, refunded: false });
     if (this.unfunded.includes(refund)) this.unfunded = this.unfunded.filter((each) => each !== refund);
-    else this.balance.post('refund_failure', refund.amount, refund);
+    else refund.failure_balance_transaction = this.balance.post('refund_failure', refund.amount, refund).id;
     this.update(refund, { status: 'failed', failure_reason: 'expired_or_canceled_card' }, 'refund.failed');
   }
 
@@ -306,7 +306,7 @@ export class Ledger {
 
   /** Any object that can be expanded. */
   object(id: string): object {
-    return this.charges.get(id) ?? this.transfers.get(id) ?? this.refunds.get(id) ?? this.disputes.get(id) ?? this.applicationFees.get(id) ?? find(this.intents, id);
+    return this.charges.get(id) ?? this.transfers.get(id) ?? this.refunds.get(id) ?? this.disputes.get(id) ?? this.applicationFees.get(id) ?? this.balance.transactions.get(id) ?? find(this.intents, id);
   }
 
   /** An event with a copy of `object` as it is now. It is neither recorded nor sent. */

@@ -38,6 +38,7 @@ export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadat
   charge: string;
   payment_intent: string | null;
   transfer_reversal: string | null;
+  failure_balance_transaction?: string;
 }
 
 export interface Dispute extends Pick<Stripe.Dispute, Common | 'livemode' | 'status' | 'reason' | 'metadata'> {

@@ -124,8 +124,9 @@ bool is_paid_again(const Order::State& order, const TicketId& ticket) {
       is_under_review(*payment) || order.is_called_off)
     return false;
   const bool is_refunded =
-      std::any_of(payment->refunds.begin(), payment->refunds.end(),
-                  [&](const Refund& each) { return each.names(ticket) && !each.is_refused(); });
+      std::any_of(payment->refunds.begin(), payment->refunds.end(), [&](const Refund& each) {
+        return (each.names(ticket) && !each.is_refused()) || each.has_ended_sale;
+      });
   return !returned->void_reason && !is_passed_on(order, ticket) && !order.find_resale(ticket) &&
          !is_refunded && !ends_all_tickets(order, *payment);
 }

@@ -19,12 +19,12 @@ void record_other_refund(OrderChange& change, Money amount, std::vector<TicketId
                                              .at = change.now()});
 }
 
-// Those that the buyer was paid for, but which a restore has given back to the order.
+// Those that the buyer was paid for, but which the restored order has not passed on.
 std::vector<TicketId> tickets_to_take_back(const Order::State& order, const RefundsReport& report) {
   std::vector<TicketId> tickets;
   const auto items = order.items();
   for (const std::uint64_t line : report.other_lines.value_or(std::vector<std::uint64_t>{})) {
-    if (line >= items.size() || order.find_return(items[line].ticket)) continue;
+    if (line >= items.size() || is_passed_on(order, items[line].ticket)) continue;
     // A resale with a payout was undone before that payment, and has yet to learn of it.
     const TicketResale* resale = order.find_resale(items[line].ticket);
     if (!resale || resale->by_payout) tickets.push_back(items[line].ticket);

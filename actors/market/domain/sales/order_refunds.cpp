@@ -1,5 +1,6 @@
 // Money that goes back (O7): refunds, disputes, and reversals of the seller's transfer.
 #include <algorithm>
+#include <set>
 
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -19,13 +20,12 @@ std::int64_t sum_in(const std::vector<Record>& records, typename Record::Status 
   return sum_of(records, [&](const Record& record) { return record.status == status; });
 }
 
-bool is_accepted(const Refund& refund) { return refund.is_accepted(); }
 bool names_ticket(const std::vector<TicketId>& tickets, const TicketId& ticket) {
   return std::find(tickets.begin(), tickets.end(), ticket) != tickets.end();
 }
 
 std::int64_t returned_of(const Order::Payment& payment) {
-  return sum_of(payment.refunds, is_accepted) + sum_in(payment.disputes, Dispute::Status::lost);
+  return accepted_refunds(payment).minor + sum_in(payment.disputes, Dispute::Status::lost);
 }
 
 // A refund of Usher's that a restore has lost counts as the operator's.
@@ -43,7 +43,7 @@ Refund unknown_refund(const OrderChange& change, const RefundReport& report) {
   return refund;
 }
 
-void observe_refund(OrderChange& change, const RefundReport& report) {
+void observe_refund(OrderChange& change, const RefundReport& report, bool has_ended_sale = false) {
   const auto& refunds = change.payment().refunds;
   const auto known = std::find_if(refunds.begin(), refunds.end(), [&](const Refund& refund) {
     if (!refund.reference.empty()) return refund.reference == report.reference;
@@ -57,18 +57,52 @@ void observe_refund(OrderChange& change, const RefundReport& report) {
   // A restored order may have planned the same refund in another way.
   if (report.purpose && !report.purpose->reverses_transfer) refund.reverses_transfer = false;
   refund.reference = report.reference;
-  // A refund of the whole sale in the dashboard takes the tickets back and leaves a debt when it
-  // fails, whether or not the order had seen it succeed.
-  if (known == refunds.end() && refund.origin == Refund::Origin::dashboard &&
-      report.status == Refund::Status::failed && report.amount == change.order().total() &&
-      change.payment().books && change.payment().status == Order::PaymentStatus::captured) {
-    refund.status = Refund::Status::pending;
-    change.record<Order::RefundChanged>(refund);
-    take_back_tickets(change);
-  }
+  if (has_ended_sale) refund.has_ended_sale = true;
   refund.status = report.status;
   refund.failure = report.failure;
   change.record<Order::RefundChanged>(std::move(refund));
+}
+
+// Leaves out what the order may have recorded later: other refunds, and its disputes.
+bool had_all_gone_back(const OrderChange& change, const std::set<std::string>& made_so_far) {
+  Order::Payment then = change.payment();
+  then.disputes.clear();
+  std::erase_if(then.refunds, [&](const Refund& each) {
+    return !each.reference.empty() && !made_so_far.contains(each.reference);
+  });
+  return ends_all_tickets(change.order(), then);
+}
+
+// A dashboard refund that has failed is replayed from its start, because the order may have missed
+// that, as after a restore. If the whole payment had gone back before the failure, the tickets are
+// taken back and their price is owed. Without its time, a failure precedes the next refund.
+void observe_refunds(OrderChange& change, const std::vector<RefundReport>& listed) {
+  const bool replays =
+      change.payment().books && change.payment().status == Order::PaymentStatus::captured;
+  std::set<std::string> made_so_far;
+  std::vector<RefundReport> failures;
+  const auto observe_failures_until = [&](std::optional<TimeMs> time) {
+    const auto is_due = [&](const RefundReport& each) {
+      return !time || each.failed_at.value_or(0) <= *time;
+    };
+    if (std::ranges::none_of(failures, is_due)) return;
+    const bool ends_sale = had_all_gone_back(change, made_so_far);
+    if (ends_sale) take_back_tickets(change);
+    for (const RefundReport& failure : failures)
+      if (is_due(failure)) observe_refund(change, failure, ends_sale);
+    std::erase_if(failures, is_due);
+  };
+  for (RefundReport report : listed) {
+    observe_failures_until(report.at);
+    made_so_far.insert(report.reference);
+    if (replays && report.is_failed_dashboard_refund()) {
+      failures.push_back(report);
+      report.status = Refund::Status::pending;
+      report.failure.clear();
+    }
+    observe_refund(change, report);
+  }
+  observe_failures_until(std::nullopt);
 }
 
 void observe_refusal(OrderChange& change, const RefundId& id, const RefusalReport& refusal) {
@@ -219,6 +253,14 @@ bool relists_the_rest(const Order::Payment& payment) {
          !payment.has_dispute_in(Dispute::Status::lost);
 }
 
+// The payment of a debt names only tickets that have gone on sale. So a restored order, which may
+// still have such a ticket as void after a chargeback, learns from it that the price was owed.
+bool shows_lost_relisting(const Refund& refund, const TicketReturn& returned) {
+  const bool pays_debt = refund.attempt || refund.origin == Refund::Origin::manual;
+  return pays_debt && refund.relist && !returned.relisted && !returned.to_reseller &&
+         !returned.void_reason;
+}
+
 Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& request) {
   for (const LineItem& item : change.order().items()) {
     const Order::State& order = change.order();
@@ -364,15 +406,17 @@ void take_back_tickets(OrderChange& change, bool relists) {
     const auto refund =
         std::find_if(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
           // The gateway may report a refund as returned before it was seen accepted.
-          const bool counts = is_accepted(each) || (payment.books && each.has_bounced());
+          const bool counts = each.is_accepted() || (payment.books && each.has_bounced());
           return counts && each.names(item.ticket);
         });
     const bool is_refunded = refund != payment.refunds.end();
     if (change.order().find_resale(item.ticket)) continue;
     // A resale that was voided is still undone once its money has gone back.
     const TicketReturn* earlier = change.order().find_return(item.ticket);
-    if ((earlier && !(to_reseller && earlier->void_reason)) || !(is_refunded || all_returned))
-      continue;
+    const bool is_replaced =
+        earlier && (to_reseller ? earlier->void_reason.has_value()
+                                : is_refunded && shows_lost_relisting(*refund, *earlier));
+    if ((earlier && !is_replaced) || !(is_refunded || all_returned)) continue;
     TicketReturn returned{item.ticket, !to_reseller && (is_refunded ? refund->relist : relists),
                           next_return_time(change)};
     if (to_reseller) returned.to_reseller = true;
@@ -520,7 +564,7 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
     return observe_refused_reversal(change);
   const std::int64_t returned_before = returned_of(change.payment());
   if (const auto* listed = std::get_if<RefundsReport>(&report)) {
-    for (const RefundReport& refund : listed->refunds) observe_refund(change, refund);
+    observe_refunds(change, listed->refunds);
     if (listed->other_refunds)
       observe_other_refunds(change, *listed, observed.endpoint == GatewayEndpoint::list_refunds);
   }

@@ -84,6 +84,8 @@ struct Refund {
   // True or empty. It is not sent until the payee's money covers it.
   AddedField<bool, 13> awaits_cover = {};
   AddedField<UserId, 13> member = {};  // who paid it out at the box office
+  // True or empty. It came from the dashboard, and failed after the whole payment had gone back.
+  AddedField<bool, 13> has_ended_sale = {};
   bool operator==(const Refund&) const = default;
 
   [[nodiscard]] bool is_accepted() const {
@@ -187,10 +189,17 @@ struct RefundReport {
   Money amount = {};
   std::string failure = {};
   AddedField<RefundPurpose, 13> purpose = {};
+  // When it was made and when it failed, by the gateway's clock, as far as that is known.
+  AddedField<TimeMs, 13> at = {};
+  AddedField<TimeMs, 13> failed_at = {};
   bool operator==(const RefundReport&) const = default;
+
+  [[nodiscard]] bool is_failed_dashboard_refund() const {
+    return id == RefundId{} && status == Refund::Status::failed;
+  }
 };
 struct RefundsReport {
-  std::vector<RefundReport> refunds;
+  std::vector<RefundReport> refunds;  // oldest first
   // What the operator has paid back in another way, in total, as noted on the charge.
   AddedField<Money, 13> other_refunds = {};
   // The positions of the tickets that had left the order by then.

@@ -305,6 +305,13 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
          std::any_of(payment.refunds.begin(), payment.refunds.end(), is_unnamed);
 }
 
+Money accepted_refunds(const Order::Payment& payment) {
+  Money sum;
+  for (const Refund& refund : payment.refunds)
+    if (refund.is_accepted()) sum.minor += refund.amount.minor;
+  return sum;
+}
+
 Money disputed_of(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment) return {};

@@ -38,6 +38,8 @@ namespace usher {
 [[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
 // What is neither returned nor in a refund that is under way.
 [[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
+// The refunds that are pending or have succeeded, whoever made them.
+[[nodiscard]] Money accepted_refunds(const Order::Payment& payment);
 // What open and lost disputes have withdrawn.
 [[nodiscard]] Money disputed_of(const Order::State& order);
 // What the operator has paid back outside the gateway.
