@@ -1,12 +1,10 @@
 #include "actors/market/ledger/reconciliation_restore.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/listings/ticket_service.hpp"
-#include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/ledger/restore_notices.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -66,37 +64,6 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
     static_cast<void>(
         co_await clear_order(call.market, adopted->state->clearer(), id, call.deadline()));
   co_return adopted;
-}
-
-// The lost resale's order tells the reseller. If the ticket was a gift, this tells its holder in
-// the backup and, without payouts, the buyer whose card is refunded. The mails take their ids from
-// the charge, so a repeated run sends no more.
-Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge) {
-  const ResaleOrigin& resale = charge.origin.value().resale.value();
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, resale.from, call.deadline());
-  if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
-  if (!order || !order->state->captured_payment()) co_return std::monostate{};  // it is lost too
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::get, resale.ticket, call.deadline());
-  if (!ticket && !is(ticket.error(), Rejection::not_found))
-    co_return tl::unexpected{ticket.error()};
-  const UserId& buyer = order->state->buyer;
-  std::map<UserId, MailId> givers;
-  if (!resale.by_payout) givers.emplace(buyer, charge.payment.value().bytes());
-  if (const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
-      sale && sale->order == resale.from)
-    givers.emplace(sale->holder.value_or(buyer), charge.origin->order.value().bytes());
-  givers.erase(resale.reseller);
-  const MailKind kind = resale.by_payout ? MailKind::handover_lost : MailKind::resale_lost;
-  for (const auto& [giver, id] : givers) {
-    const Mail::Command mail = Mail::Queue{
-        {kind, giver, resale.ticket.hex(), order->state->ticket.title}, {}, resale.from};
-    const auto queued =
-        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
-    if (!queued) co_return tl::unexpected{queued.error()};
-  }
-  co_return std::monostate{};
 }
 
 std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& order) {
@@ -213,7 +180,7 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   }
   // This comes first, because a later run does not return to a payment that is adopted.
   if (!lost.is_order_open && record.origin->resale) {
-    const auto told = co_await recovery::tell_givers(call, record);
+    const auto told = co_await tell_givers(call, record);
     if (!told) co_return tl::unexpected{told.error()};
   }
   const auto order = co_await recovery::adopt(call, scope.mode, lost, may_refund);

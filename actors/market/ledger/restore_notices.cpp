@@ -16,6 +16,16 @@ namespace {
 
 using Notices = std::map<MailId, Mail::Queue>;
 
+Task<std::monostate> queue_all(Invocation call, Notices notices) {
+  for (const auto& [id, notice] : notices) {
+    const Mail::Command mail = notice;
+    const auto queued =
+        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
+    if (!queued) co_return tl::unexpected{queued.error()};
+  }
+  co_return std::monostate{};
+}
+
 bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment || order.is_called_off) return false;
@@ -36,11 +46,11 @@ Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
   if (!cleared) co_return tl::unexpected{cleared.error()};
   const Order::State& order = *cleared->state;
   Notices notices;
-  const auto add = [&](MailKind kind, const UserId& to, const OrderId& about, Money amount) {
+  const auto add = [&](MailKind kind, const UserId& to, const OrderId& about) {
     const auto origin =
         std::hash<std::string>{}(std::string{name_of(kind)} + about.hex() + to.text);
     notices[MailId::mint(restored_at, about.slot(), origin)] = {
-        {kind, to, about.hex(), order.ticket.title, amount}, {}, about};
+        {kind, to, about.hex(), order.ticket.title}, {}, about};
   };
   for (const LineItem& line : order.items()) {
     const auto read =
@@ -49,7 +59,7 @@ Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
     const Ticket::State& ticket = *read->state;
     if (ticket.valid_code() && ticket.sale()->order == row.id && !ticket.admission &&
         !order.find_return(line.ticket))
-      add(MailKind::tickets_restated, ticket.sale()->holder.value_or(order.buyer), row.id, {});
+      add(MailKind::tickets_restated, ticket.sale()->holder.value_or(order.buyer), row.id);
     if (is_passed_on(order, line.ticket)) continue;
     for (const Ticket::Resold& link : ticket.resales) {
       if (!link.by_payout) continue;
@@ -58,7 +68,7 @@ Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
       if (!resale) co_return tl::unexpected{resale.error()};
       const Order::State& sold = *resale->state;
       if (proceeds_of(sold) > Money{})
-        add(MailKind::resale_restated, sold.resale.value().reseller, link.to, withheld_of(sold));
+        add(MailKind::resale_restated, sold.resale.value().reseller, link.to);
     }
   }
   co_return notices;
@@ -85,13 +95,31 @@ Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, 
     if (!found) co_return tl::unexpected{found.error()};
     notices = *std::move(found);
   }
-  for (const auto& [id, notice] : notices) {
-    const Mail::Command mail = notice;
-    const auto queued =
-        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
-    if (!queued) co_return tl::unexpected{queued.error()};
-  }
-  co_return std::monostate{};
+  co_return co_await restore_notices::queue_all(call, std::move(notices));
+}
+
+Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge) {
+  const ResaleOrigin& resale = charge.origin.value().resale.value();
+  const auto order =
+      co_await task_of(call.market.orders, &OrderService::get, resale.from, call.deadline());
+  if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
+  if (!order || !order->state->captured_payment()) co_return std::monostate{};  // it is lost too
+  const auto ticket =
+      co_await task_of(call.market.tickets, &TicketService::get, resale.ticket, call.deadline());
+  if (!ticket && !is(ticket.error(), Rejection::not_found))
+    co_return tl::unexpected{ticket.error()};
+  const UserId& buyer = order->state->buyer;
+  std::map<UserId, MailId> givers;
+  if (!resale.by_payout) givers.emplace(buyer, charge.payment.value().bytes());
+  if (const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
+      sale && sale->order == resale.from)
+    givers.emplace(sale->holder.value_or(buyer), charge.origin->order.value().bytes());
+  givers.erase(resale.reseller);
+  const MailKind kind = resale.by_payout ? MailKind::handover_lost : MailKind::resale_lost;
+  restore_notices::Notices notices;
+  for (const auto& [giver, id] : givers)
+    notices[id] = {{kind, giver, resale.ticket.hex(), order->state->ticket.title}, {}, resale.from};
+  co_return co_await restore_notices::queue_all(call, std::move(notices));
 }
 
 }  // namespace usher

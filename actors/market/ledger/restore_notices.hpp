@@ -17,4 +17,9 @@ namespace usher {
 // A repeat after the same restore sends no second mail.
 Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row);
 
+// The lost resale's order tells the reseller. If the ticket was a gift, this tells its holder in
+// the backup and, without payouts, the buyer whose card is refunded. The mails take their ids from
+// the charge, so a repeated run sends no more.
+Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge);
+
 }  // namespace usher

@@ -51,24 +51,17 @@ bool has_lapsed(const Order::State& order) {
          });
 }
 
-// Each later change has a mail of its own, which a delayed restatement must not contradict.
+// Whatever undoes a resale or ends a show has a mail of its own, which a delayed restatement must
+// not contradict.
 bool is_outdated_restatement(const MailRequest& request, const Order::State& order,
                              const std::optional<ShowSummary>& show, TimeMs now) {
-  if (request.kind == MailKind::resale_restated)
-    return proceeds_of(order) == Money{} || withheld_of(order) != request.amount;
+  if (request.kind == MailKind::resale_restated) return proceeds_of(order) == Money{};
   return request.kind == MailKind::tickets_restated && show &&
          (show->is_cancelled || now >= show->occasion.end());
 }
 
-std::int64_t accepted_refunds(const Order::Payment& payment) {
-  std::int64_t sum = 0;
-  for (const Refund& refund : payment.refunds)
-    if (refund.is_accepted()) sum += refund.amount.minor;
-  return sum;
-}
-
 std::int64_t claimed_back(const Order::Payment& payment) {
-  std::int64_t sum = accepted_refunds(payment);
+  std::int64_t sum = accepted_refunds(payment).minor;
   for (const Dispute& dispute : payment.disputes)
     if (dispute.status != Dispute::Status::won) sum += dispute.amount.minor;
   return sum;
@@ -86,9 +79,10 @@ OrderNow order_now(const Order::State& order) {
   now.has_resold = std::ranges::any_of(
       order.resold, [&](const TicketResale& each) { return !is_forfeited(order, each.ticket); });
   for (const Order::Payment& payment : order.payments) {
-    now.refunded.minor += accepted_refunds(payment);
+    now.refunded.minor += accepted_refunds(payment).minor;
     now.owed.minor -= balances_of(order, payment)[LedgerAccount::owed];
   }
+  now.withheld = withheld_of(order);
   now.is_undone = std::ranges::all_of(order.items(), [&](const LineItem& item) {
     return is_passed_on(order, item.ticket) && !order.find_return(item.ticket)->void_reason;
   });

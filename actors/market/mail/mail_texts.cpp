@@ -185,7 +185,7 @@ class Letter {
 
   // The opening puts a late one under review, so it is not retried by itself.
   [[nodiscard]] MailText returned_refund() const {
-    if (request_.by_operator)
+    if (request_.is_not_owed)
       return {
           say("Your refund has failed: {title}"),
           line("One attempt to refund {amount} for \"{name}\" did not reach your card.\nWithout "

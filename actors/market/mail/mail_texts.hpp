@@ -34,6 +34,7 @@ struct OrderNow {
   bool is_undone = false;  // all its tickets have gone back to a reseller or on sale, for a refund
   Money refunded = {};     // with the refunds that are pending
   Money owed = {};
+  Money withheld = {};  // from the proceeds of a resale
 };
 
 struct MailDetails {

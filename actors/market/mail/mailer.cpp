@@ -228,6 +228,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
        request.kind == MailKind::tickets_restated || request.kind == MailKind::resale_restated) &&
       facts->overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
+  if (request.kind == MailKind::resale_restated) request.amount = facts->order.withheld;
   if (request.kind == MailKind::message && !facts->message)
     co_return finished(MailOutcome::obsolete);
   if (email.empty() && recipient->is_lost)

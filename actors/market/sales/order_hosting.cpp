@@ -93,7 +93,7 @@ void tell_of_bounce(MailBatch& mail, const OrderId& id, const Order::State& orde
                            : unsent_debt(order, payment) != Money{};
   MailRequest request{MailKind::refund_returned, order.buyer, id.hex(), order.ticket.title,
                       refund.amount};
-  if (!is_owed) request.by_operator = true;
+  if (!is_owed) request.is_not_owed = true;
   const bool is_missing =
       refund.origin == Refund::Origin::dashboard && refundable(order, payment) != Money{};
   if (is_owed || is_missing) mail.add(std::move(request));
@@ -101,9 +101,6 @@ void tell_of_bounce(MailBatch& mail, const OrderId& id, const Order::State& orde
 
 void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const Order::State& after) {
-  const auto about = [&](MailKind kind, Money amount) {
-    return MailRequest{kind, after.buyer, id.hex(), after.ticket.title, amount};
-  };
   for (const Order::Payment& payment : after.payments) {
     const Order::Payment* earlier = before.find_payment(payment.id);
     for (const Refund& refund : payment.refunds) {
@@ -113,7 +110,8 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
         tell_of_bounce(mail, id, after, payment, refund, old);
       if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, payment, refund))
         continue;
-      MailRequest request = about(MailKind::refund, refund.amount);
+      MailRequest request{MailKind::refund, after.buyer, id.hex(), after.ticket.title,
+                          refund.amount};
       if (refund.origin == Refund::Origin::manual && payment.books) request.by_operator = true;
       mail.add(std::move(request));
     }

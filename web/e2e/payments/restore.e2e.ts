@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Ledger, SellerBalance } from '../../src/lib/schema';
 import { find, type Intent, type Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
+import { freePort } from '../support/node';
 import { addressOf, openInbox } from './inbox';
 import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
 import { onboardedSeller, openShop, Purchase } from './scene';
@@ -278,7 +279,7 @@ test('everybody hears of an appeal that was won, also through the reconciliation
   expect(await notice(first, /^Your resale stands/)).toContain('None of your proceeds');
 });
 
-const outcomes = ['won', 'won, with a backup during the dispute', 'under appeal', 'under appeal, with a backup during the dispute', 'one refund that failed', 'two refunds that failed'];
+const outcomes = ['won', 'won, with a backup during the dispute', 'under appeal', 'under appeal, with a backup during the dispute', 'one refund that failed', 'two refunds that failed', 'two refunds that failed, with a key that cannot read when'];
 
 test.each(outcomes)('after a restore, the last mail about a resale whose money went back is true: %s', async (outcome) => {
   const { inbox, mail } = await openInbox();
@@ -299,12 +300,16 @@ test.each(outcomes)('after a restore, the last mail about a resale whose money w
   await inbox.take(holder, /^Ticket no longer valid/);
   await expect.poll(() => webhooks.pending).toBe(0);
   await restore();
-  for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
+  for (const refund of ledger.refundsOf(intent)) {
+    refund.created -= 60;
+    ledger.failRefund(refund);
+  }
+  if (outcome.includes('key')) shop.stripe.faults.set('GET /v1/refunds', (execute, { params }) => ('expand' in params ? errorReply(403, 'invalid_request_error') : execute()));
   if (dispute) ledger.appealDispute(dispute);
   if (dispute && outcome.startsWith('won')) ledger.closeDispute(dispute, 'won');
 
   await recover(shop);
-  if (/^(won|two)/.test(outcome)) {
+  if (/^won|key/.test(outcome)) {
     expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('the ticket did not return to you');
     await inbox.take(holder, /^Your tickets are valid/);
     await inbox.take(buyer, dispute ? /^Your dispute is closed/ : /^Your refund has failed/);
@@ -321,6 +326,23 @@ test.each(outcomes)('after a restore, the last mail about a resale whose money w
   }
   await expectBooksAgree(shop);
   expect([reseller, holder].flatMap((address) => inbox.subjectsFor(address)).join()).not.toMatch(/stands|are valid/);
+});
+
+test('a delayed mail that a resale stands is still sent, with what is withheld by then', async () => {
+  const { inbox, mail } = await openInbox();
+  const outage = { ...mail, 'mail.smtp_url': `smtp://127.0.0.1:${await freePort()}` };
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...outage } });
+  const { ledger } = shop.stripe;
+  const { first, buy, resell } = await Parties.gather(shop);
+  const [reseller, bought] = [await addressOf(first), await buy(first)];
+  const resale = await resell(bought);
+  await (await shop.backUp())();
+  ledger.closeDispute(ledger.openDispute(resale.intent), 'won');
+  await recover(shop);
+  ledger.closeDispute(ledger.openDispute(bought.intent), 'lost');
+  await expect.poll(resale.sale).toMatchObject({ net: 0 });
+  await shop.restart({ settings: mail });
+  expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('57.00 USD of your proceeds covers');
 });
 
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {
@@ -409,6 +431,27 @@ test.each(['account', 'order'])('a seller hears of a lost order’s dispute, fro
   expect((await inbox.take(address, /^Payment disputed/)).text).toContain(`lost the order ${lost.id}`);
   ledger.closeDispute(dispute, 'lost');
   expect((await inbox.take(address, /^Payment charged back/)).text).toContain(`lost the order ${lost.id}`);
+});
+
+test('the buyer of a lost order under appeal is promised no refund, and gets one when the shop wins', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const buyer = await shop.person();
+  const address = await addressOf({ caller: buyer });
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop, { buyer });
+  await restore();
+  const dispute = ledger.openDispute(lost.intent);
+  ledger.closeDispute(dispute, 'lost');
+  ledger.appealDispute(dispute);
+  expect((await recover(shop)).output).toContain('it has already gone back to the buyer');
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
+  ledger.closeDispute(dispute, 'won');
+  expect((await inbox.take(address, /^Refund/)).text).toContain('20.00 USD');
+  expect(inbox.subjectsFor(address).join()).not.toContain('Payment returned');
+  await expect.poll(lost.kept).toBe(0);
+  await expectBooksAgree(shop);
 });
 
 test('a seller’s debt for a lost payment that was charged back is recorded again', async () => {
@@ -802,4 +845,21 @@ test('mail about a failed dashboard refund says what was repaid, or what is stil
   expect((await inbox.take(await addressOf(second), /^Your refund has failed/)).text).toContain('come to 25.01 USD');
   expect((await inbox.take(await addressOf(first), /^Your refund is delayed/)).text).toMatch(/200\.00[^]*still owed 100\.00 USD of it/);
   await expect.poll(pair.debt).toMatchObject({ owed: 100 });
+});
+
+test('a dashboard refund of half the price that failed does not add up with its repeat', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { ledger } = shop.stripe;
+  const { first, buy } = await Parties.gather(shop);
+  const { intent, sale } = await buy(first);
+  const restore = await shop.backUp();
+  await restore();
+  const half = { payment_intent: intent.id, amount: intent.amount / 2 };
+  ledger.failRefund(ledger.createRefund(half));
+  ledger.createRefund(half);
+  await recover(shop);
+  expect(await sale()).toMatchObject({ refunded: 50 });
+  expect(await booksOf(shop)).toMatchObject({ owed: 0 });
+  expect(await first.caller.ok('GET', '/api/wallet/bought')).toMatchObject([{ status: 'valid' }]);
+  await expectBooksAgree(shop);
 });

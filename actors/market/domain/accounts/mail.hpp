@@ -42,7 +42,7 @@ enum class MailKind : std::uint8_t {
   dispute_lost,       // to the payee: order id, title, amount, is_appeal
   payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
   voided,             // to the buyer, without a refund: order id, title, quantity
-  refund_returned,    // by the bank; to the buyer: order id, title, amount, by_operator (no debt)
+  refund_returned,    // by the bank; to the buyer: order id, title, amount, is_not_owed
   payout_reversed,    // to the payee: amount, and order id and title, or the transfer as title
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
   invitation,         // `to` is the organisation: invitation id, title (its name), until
@@ -64,7 +64,7 @@ enum class MailKind : std::uint8_t {
   chargeback_reversed,  // to the buyer: order id, title, amount
   proceeds_withheld,    // to the reseller: order id, title, amount (the total, which may be 0)
   tickets_restated,     // after a restore, to a holder, with the PDF: order id, title
-  resale_restated,      // after a restore, to the reseller: order id, title, amount (withheld)
+  resale_restated,      // after a restore, to the reseller: order id, title
 };
 constexpr MailKind last_of(MailKind) { return MailKind::resale_restated; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
@@ -115,8 +115,9 @@ struct MailRequest {
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
   AddedField<bool, 13> is_late = {};  // true or empty: its cause is older than cluster version 13
-  AddedField<bool, 13> is_inquiry = {};  // true or empty
-  AddedField<bool, 13> is_appeal = {};   // true or empty
+  AddedField<bool, 13> is_inquiry = {};   // true or empty
+  AddedField<bool, 13> is_appeal = {};    // true or empty
+  AddedField<bool, 13> is_not_owed = {};  // true or empty: the shop does not repeat the refund
   bool operator==(const MailRequest&) const = default;
 };
 
