@@ -7776,7 +7776,7 @@ components:
             needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves automatically until the instruction `accept` or `pay`.}
             disputeOpen: {type: boolean, description: "A dispute or an inquiry is open, so the bank may pay the buyer too."}
             chargedBack: {type: boolean, description: "Present if a dispute was lost, so that the card takes no refund."}
-            refundStatus: {$ref: '#/components/schemas/RefundStatus', description: Of the latest refund.}
+            refundStatus: {$ref: '#/components/schemas/RefundStatus', description: "Of the latest refund. While the buyer is owed money, one that has not succeeded comes first."}
             failure: {type: string, description: Why that refund failed.}
     OpenDispute:
       allOf:

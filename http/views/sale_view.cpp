@@ -177,6 +177,15 @@ void add_amounts(SaleAmounts& sum, const SaleAmounts& more) {
     add_bounded(sum.*part, more.*part);
 }
 
+// An order without a sale may still have taken money, which goes back to its buyer.
+SaleAmounts shown_amounts(const Order::State& order) {
+  if (order.captured_payment()) return order.amounts();
+  SaleAmounts all;
+  for (const Order::Payment& payment : order.payments)
+    add_amounts(all, balances_of(order, payment).sale_amounts());
+  return {.refunded = all.refunded, .charged_back = all.charged_back, .owed = all.owed};
+}
+
 }  // namespace
 
 void add_bounded(Money& sum, Money more) {
@@ -256,7 +265,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
     write_money(json, name, amount, currency);
   };
   const Order::Payment* payment = shown_payment(order);
-  const SaleAmounts amounts = order.amounts();
+  const SaleAmounts amounts = shown_amounts(order);
   json.begin_object().field("orderId", id.hex()).field("orderStatus", http::name_of(order.status));
   json.field("createdAt", iso_time(order.placed_at))
       .field("holdUntil", iso_time(order.hold_until()));

@@ -97,6 +97,9 @@ class Letter {
     const OrderNow& order = details_.order;
     if (order.is_called_off)
       return line("The show is cancelled, and its tickets are no longer valid.");
+    if (order.is_lost)
+      return line(
+          "The shop lost this order through a technical fault, so its tickets are not valid.");
     if (order.places == 0) return {};
     const auto counts = {Language::Argument{"count", order.places},
                          Language::Argument{"valid", order.valid}};
@@ -205,12 +208,12 @@ class Letter {
                    "shop.\nYou are still owed {text} of it, and the shop will try again. If your "
                    "card is closed, contact the shop.",
                    details_.owed) +
-                  resold_line() + order_link()};
+                  validity_line() + resold_line() + order_link()};
     return {say("Your refund is delayed: {title}"),
             line("Your bank has sent the refund of {amount} for \"{name}\" back to the "
                  "shop.\nYou are still owed this money, and the shop will try again. If your "
                  "card is closed, contact the shop.") +
-                order_link()};
+                validity_line() + order_link()};
   }
 
   [[nodiscard]] std::string repayment_line() const {
@@ -404,11 +407,11 @@ class Letter {
   [[nodiscard]] MailText undone_resale() const {
     if (details_.overtaken != Overtaken::no || request_.is_late)
       return {say("Resale undone: {title}"),
-              line("The buyer of your ticket for \"{name}\" got their money back, so the resale "
+              line("The buyer of your ticket for \"{name}\" gets their money back, so the resale "
                    "is undone.\nYou do not keep the proceeds.") +
                   (request_.is_late ? late_resale_lines() + link("/orders") : wallet_link())};
     return {say("Your ticket is back: {title}"),
-            line("The buyer of your ticket for \"{name}\" got their money back, so the resale is "
+            line("The buyer of your ticket for \"{name}\" gets their money back, so the resale is "
                  "undone.\nThe ticket is yours again, and you do not keep the proceeds. Its code "
                  "may have changed.") +
                 attachment() + wallet_link()};

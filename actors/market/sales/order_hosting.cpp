@@ -203,14 +203,13 @@ void tell_at_opening(MailBatch& mail, const OrderId& id, const Order::State& bef
   }
 }
 
-// The buyer hears of each decision about a dispute. The payee hears of proceeds that cover an
-// earlier sale, and of the reversal of a direct transfer. A cancellation changes those for all
-// orders, so it does not mail each one.
+// The buyer hears of each decision about a dispute, also if that payment bought nothing. The payee
+// hears of proceeds that cover an earlier sale, and of the reversal of a direct transfer. A
+// cancellation changes those for all orders, so it does not mail each one.
 void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::State& before,
-                              const Order::State& order) {
-  const Order::Payment* payment = order.captured_payment();
-  if (!payment || !payment->books) return;
-  const Order::Payment* told = before.find_payment(payment->id);
+                              const Order::State& order, const Order::Payment& payment) {
+  if (!payment.books) return;
+  const Order::Payment* told = before.find_payment(payment.id);
   const bool is_opening = told != nullptr && !told->books;
   if (is_opening) told = nullptr;
   const auto add = [&](MailKind kind, const UserId& to, Money amount) {
@@ -218,7 +217,7 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
     if (is_opening) request.is_late = true;
     mail.add(std::move(request));
   };
-  for (const Dispute& dispute : payment->disputes) {
+  for (const Dispute& dispute : payment.disputes) {
     const Dispute* known = told ? told->find_dispute(dispute.reference) : nullptr;
     if (known && known->status == dispute.status) continue;
     if (dispute.status == Dispute::Status::lost)
@@ -226,12 +225,12 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
     if (dispute.status == Dispute::Status::won && !is_opening)
       add(MailKind::chargeback_reversed, order.buyer, dispute.amount);
   }
-  if (order.is_called_off) return;
+  if (order.is_called_off || &payment != order.captured_payment()) return;
   // A resale whose own payment has gone back has no proceeds to release.
   if (withheld_of(order) != withheld_of(before) && proceeds_of(order) > Money{})
-    add(MailKind::proceeds_withheld, payment->books->payee, withheld_of(order));
-  const Money taken = taken_back_unasked(order, *payment, told);
-  if (taken > Money{}) add(MailKind::payout_reversed, payment->books->payee, taken);
+    add(MailKind::proceeds_withheld, payment.books->payee, withheld_of(order));
+  const Money taken = taken_back_unasked(order, payment, told);
+  if (taken > Money{}) add(MailKind::payout_reversed, payment.books->payee, taken);
 }
 
 void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
@@ -313,7 +312,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   }
   tell_new_payee(mail, id, *before, order);
   tell_at_opening(mail, id, *before, order);
-  tell_of_money_taken_back(mail, id, *before, order);
+  for (const Order::Payment& payment : order.payments)
+    tell_of_money_taken_back(mail, id, *before, order, payment);
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
     tell_new_address(mail, id, order);

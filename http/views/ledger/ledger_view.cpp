@@ -108,8 +108,14 @@ struct PaymentRows {
     json.field("disputeOpen", payment.has_dispute_in(Dispute::Status::open) ||
                                   payment.has_dispute_in(Dispute::Status::inquiry));
     if (payment.has_dispute_in(Dispute::Status::lost)) json.field("chargedBack", true);
-    if (!all.empty()) json.field("refundStatus", status_name(all.back().status));
-    if (!all.empty() && !all.back().failure.empty()) json.field("failure", all.back().failure);
+    auto shown = std::find_if(all.rbegin(), all.rend(), [&](const Refund& refund) {
+      return of[owed] == 0 || refund.status != Refund::Status::succeeded;
+    });
+    if (shown == all.rend()) shown = all.rbegin();
+    if (shown != all.rend()) {
+      json.field("refundStatus", status_name(shown->status));
+      if (!shown->failure.empty()) json.field("failure", shown->failure);
+    }
     json.end_object();
   }
 

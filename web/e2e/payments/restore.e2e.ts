@@ -411,6 +411,7 @@ test('the refund of a lost payment is owed and tried again like any other, and w
   await expect.poll(refused.kept).toBe(0);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/disputes')).toMatchObject([{ orderId: disputed.id }]);
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
+  expect(await shop.operator.ok('GET', `/api/orders/${disputed.id}/payment`)).toMatchObject({ refunded: 0, owed: 20 });
   ledger.closeDispute(dispute, 'won');
   await expect.poll(disputed.kept).toBe(0);
   await expectBooksAgree(shop);
@@ -446,9 +447,13 @@ test('the buyer of a lost order under appeal is promised no refund, and gets one
   ledger.closeDispute(dispute, 'lost');
   ledger.appealDispute(dispute);
   expect((await recover(shop)).output).toContain('it has already gone back to the buyer');
-  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
+  expect((await inbox.take(address, /^Your payment was charged back/)).text).toContain('its tickets are not valid');
+  const sale = () => buyer.ok('GET', `/api/orders/${lost.id}/payment`);
+  expect(await sale()).toMatchObject({ refunded: 0, disputed: 20, owed: 0 });
   ledger.closeDispute(dispute, 'won');
+  await inbox.take(address, /^Your dispute is closed/);
   expect((await inbox.take(address, /^Refund/)).text).toContain('20.00 USD');
+  expect(await sale()).toMatchObject({ refunded: 20, disputed: 0, owed: 0 });
   expect(inbox.subjectsFor(address).join()).not.toContain('Payment returned');
   await expect.poll(lost.kept).toBe(0);
   await expectBooksAgree(shop);
@@ -861,5 +866,21 @@ test('a dashboard refund of half the price that failed does not add up with its 
   expect(await sale()).toMatchObject({ refunded: 50 });
   expect(await booksOf(shop)).toMatchObject({ owed: 0 });
   expect(await first.caller.ok('GET', '/api/wallet/bought')).toMatchObject([{ status: 'valid' }]);
+  await expectBooksAgree(shop);
+});
+
+test('if the first of two dashboard refunds has failed, the buyer hears that the ticket is void and the debt names the cause', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { ledger } = shop.stripe;
+  const { first, buy } = await Parties.gather(shop);
+  const { intent, debt } = await buy(first);
+  await (await shop.backUp())();
+  const refunds = [4000, 6000].map((amount) => ledger.createRefund({ payment_intent: intent.id, amount }));
+  for (const refund of refunds) refund.created -= 60;
+  for (const refund of refunds.slice(0, 1)) ledger.failRefund(refund);
+  await recover(shop);
+  expect((await inbox.take(await addressOf(first), /^Your refund is delayed/)).text).toMatch(/40\.00 USD[^]*The ticket is no longer valid/);
+  expect(await debt()).toMatchObject({ owed: 40, refundStatus: 'failed', failure: 'expired_or_canceled_card' });
   await expectBooksAgree(shop);
 });

@@ -16,6 +16,15 @@ const owedReasons = () => ({
   unsent: t`It could not be sent yet. The debt is recorded, and the operator can see it. The shop will try again.`,
 });
 
+const refundFailures = (): Record<string, string> => ({
+  not_covered: t`The seller’s money did not cover it, so nothing was sent.`,
+  charge_disputed: t`The payment is disputed, so nothing was sent.`,
+  charge_already_refunded: t`The payment had gone back already, so nothing was sent.`,
+  expired_or_canceled_card: t`The card has expired or was closed.`,
+  lost_or_stolen_card: t`The card was reported as lost or stolen.`,
+  declined: t`The bank declined it.`,
+});
+
 const refundSources = () => ({
   seller: t`by the seller`,
   operator: t`by the operator`,
@@ -49,7 +58,7 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
         <li key={id + createdAt} data-status={status}>
           <strong>{amount === 0 ? t`Returned, with nothing to refund` : `${refundStates()[status]}: ${money(amount, currency)}`}</strong>
           <p>{`${formatDateTime(new Date(createdAt))}, ${inAnotherWay ? t`paid by the shop in another way, not to the card` : refundSources()[source]}`}</p>
-          {reason && <p>{reason === 'not_covered' ? t`The seller’s money did not cover it, so nothing was sent.` : reason.replaceAll('_', ' ')}</p>}
+          {reason && <p>{refundFailures()[reason] ?? reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}
       {sale.disputes.map(({ id, status, amount, answerBy, underAppeal }) => (

@@ -5464,7 +5464,7 @@ export interface components {
             disputeOpen?: boolean;
             /** @description Present if a dispute was lost, so that the card takes no refund. */
             chargedBack?: boolean;
-            /** @description Of the latest refund. */
+            /** @description Of the latest refund. While the buyer is owed money, one that has not succeeded comes first. */
             refundStatus?: components["schemas"]["RefundStatus"];
             /** @description Why that refund failed. */
             failure?: string;

@@ -79,9 +79,9 @@ test('a decline stays visible after its intent is cancelled', async () => {
 });
 
 test('the buyer sees a void ticket, a failed refund, what is owed, and that it was a test', async () => {
-  const { orderId } = sold({ test: true, owed: 20, refunds: [refundOf('failed')] }, { ticketStatus: 'void', refundStatus: 'failed' });
+  const { orderId } = sold({ test: true, owed: 20, refunds: [{ ...refundOf('failed'), reason: 'expired_or_canceled_card' }] }, { ticketStatus: 'void', refundStatus: 'failed' });
   const { user } = openPage(`/orders/${orderId}`, server);
-  for (const text of ['This ticket is no longer valid', 'Refund failed: $20.00', '$20.00 is still owed to you', /^Test payment/]) await screen.findByText(text);
+  for (const text of ['This ticket is no longer valid', 'Refund failed: $20.00', 'The card has expired or was closed.', '$20.00 is still owed to you', /^Test payment/]) await screen.findByText(text);
   expect(screen.queryByText('It is yours')).not.toBeInTheDocument();
   await user.click(screen.getByRole('link', { name: 'My tickets' }));
   await screen.findByText('Refund failed');
