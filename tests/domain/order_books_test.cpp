@@ -122,22 +122,23 @@ TEST_CASE("a restored order does not pay for a resold ticket that was refunded l
   CHECK(sale.credit(owed) == 0);
 }
 
-TEST_CASE("a restored order learns from a paid debt that a charged-back ticket went on sale") {
-  Sale sale{Payouts::held, {10'000, 8'000, 0}};
-  sale.dispute_is(Dispute::Status::lost, 18'000);
-  sale.dispute_is(Dispute::Status::won, 18'000);
-  RefundsReport listed;
-  SUBCASE("by a refund") {
-    listed.refunds = {{"re", RefundId::mint(0, slot, 7), Refund::Status::succeeded, Money{8'000},
-                       "", RefundPurpose{{1}, true, 1}}};
-  }
-  SUBCASE("in another way") { listed = {{}, Money{8'000}, std::vector<std::uint64_t>{1}}; }
-  sale.run(Order::Observe{payment(1), Endpoint::list_refunds, listed});
-  CHECK(is_passed_on(sale.order, seat(1)));
-  CHECK_FALSE(is_paid_again(sale.order, seat(1)));
-  CHECK(is_paid_again(sale.order, seat(0)));
-  CHECK(is_paid_again(sale.order, seat(2)));
-  CHECK(sale.credit(owed) == 0);
+TEST_CASE("a restored order gives up exactly the tickets that the payment of a debt names") {
+  const RefundReport sent{"re", RefundId::mint(0, slot, 7), Refund::Status::succeeded, Money{8'000},
+                          "",   RefundPurpose{{0}, true, 1}};
+  const RefundsReport by_hand{{}, Money{8'000}, std::vector<std::uint64_t>{0}};
+  for (const RefundsReport& listed : {RefundsReport{{sent}}, by_hand})
+    for (const std::int64_t other_price : {0, 10'000})
+      for (const bool has_chargeback : {false, true}) {
+        INFO(listed.refunds.size() << " refunds, " << other_price << ", " << has_chargeback);
+        Sale sale{Payouts::held, {8'000, other_price}};
+        if (has_chargeback) sale.dispute_is(Dispute::Status::lost, 8'000 + other_price);
+        sale.dispute_is(Dispute::Status::won, 8'000 + other_price);
+        sale.run(Order::Observe{payment(1), Endpoint::list_refunds, listed});
+        for (const TicketId& ticket : {seat(0), seat(1)}) sale.run(Order::Reinstate{ticket});
+        CHECK(sale.order.find_return(seat(0)) != nullptr);
+        CHECK(sale.order.find_return(seat(1)) == nullptr);
+        CHECK(sale.credit(owed) == 0);
+      }
 }
 
 TEST_CASE("the refund of a lost resale promises the whole price only if the ticket goes on sale") {

@@ -248,7 +248,9 @@ bool has_left_unnamed(const Order::State& order, const Order::Payment& payment,
   const TicketResale* resale = order.find_resale(ticket);
   if (resale) return !resale->by_payout;
   // Nothing is owed for a voided ticket, so a restore must not take a refund to be for it.
-  return is_passed_on(order, ticket) && !order.find_return(ticket)->void_reason;
+  const TicketReturn* returned = order.find_return(ticket);
+  return returned && !returned->void_reason &&
+         (is_passed_on(order, ticket) || is_paid_as_debt(payment, ticket));
 }
 
 bool would_overpay(const OrderChange& change) {

@@ -253,14 +253,6 @@ bool relists_the_rest(const Order::Payment& payment) {
          !payment.has_dispute_in(Dispute::Status::lost);
 }
 
-// The payment of a debt names only tickets that have gone on sale. So a restored order, which may
-// still have such a ticket as void after a chargeback, learns from it that the price was owed.
-bool shows_lost_relisting(const Refund& refund, const TicketReturn& returned) {
-  const bool pays_debt = refund.attempt || refund.origin == Refund::Origin::manual;
-  return pays_debt && refund.relist && !returned.relisted && !returned.to_reseller &&
-         !returned.void_reason;
-}
-
 Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& request) {
   for (const LineItem& item : change.order().items()) {
     const Order::State& order = change.order();
@@ -413,10 +405,8 @@ void take_back_tickets(OrderChange& change, bool relists) {
     if (change.order().find_resale(item.ticket)) continue;
     // A resale that was voided is still undone once its money has gone back.
     const TicketReturn* earlier = change.order().find_return(item.ticket);
-    const bool is_replaced =
-        earlier && (to_reseller ? earlier->void_reason.has_value()
-                                : is_refunded && shows_lost_relisting(*refund, *earlier));
-    if ((earlier && !is_replaced) || !(is_refunded || all_returned)) continue;
+    if ((earlier && !(to_reseller && earlier->void_reason)) || !(is_refunded || all_returned))
+      continue;
     TicketReturn returned{item.ticket, !to_reseller && (is_refunded ? refund->relist : relists),
                           next_return_time(change)};
     if (to_reseller) returned.to_reseller = true;

@@ -55,6 +55,10 @@ bool is_standing_request(const Refund& refund) {
   return is_requested && !refund.attempt && !refund.is_refused();
 }
 
+bool pays_debt(const Refund& refund) {
+  return refund.attempt || refund.origin == Refund::Origin::manual;
+}
+
 ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
   if (!payment.books || order.is_called_off) return {};
   return payment.books->resale.value_or(ResaleStanding{});
@@ -66,7 +70,9 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
   if (const TicketResale* resale = order.find_resale(line.ticket))
     return resale->by_payout ? 0 : std::min(resale->price, line.price).minor;
   const TicketReturn* returned = order.find_return(line.ticket);
-  if (!returned || returned->void_reason) return 0;
+  if (returned && returned->void_reason) return 0;
+  if (is_paid_as_debt(payment, line.ticket)) return line.price.minor;
+  if (!returned) return 0;
   // The money that undid this sale may come back, after an appeal or from the buyer's bank.
   const bool has_bounced =
       std::any_of(payment.refunds.begin(), payment.refunds.end(),
@@ -262,6 +268,12 @@ bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   });
 }
 
+bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket) {
+  return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
+    return position_rules::pays_debt(refund) && !refund.is_refused() && refund.names(ticket);
+  });
+}
+
 bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
                              const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
@@ -293,9 +305,8 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
   const auto is_unnamed = [&](const Refund& each) {
     if (!each.tickets.empty() || each.amount == Money{}) return false;
     if (!follows_debts) return each.is_accepted();
-    const bool pays_debt = each.attempt || each.origin == Refund::Origin::manual;
     const bool stays_owed = each.has_bounced() && each.origin != Refund::Origin::dashboard;
-    return !pays_debt && (each.is_accepted() || stays_owed);
+    return !position_rules::pays_debt(each) && (each.is_accepted() || stays_owed);
   };
   const auto gone = position_rules::returns_of(order, payment);
   // After a restore, a refund may pay a debt that the order no longer knows of.

@@ -29,6 +29,9 @@ namespace usher {
 
 // A refund of the ticket was requested and not refused, so its price is the buyer's.
 [[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
+// The payment of a debt names the ticket. A restored order learns from that alone that the ticket
+// had left it, and that its price is the buyer's.
+[[nodiscard]] bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket);
 // A refund that will take the ticket back is waiting for the gateway.
 [[nodiscard]] bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
                                            const TicketId& ticket);
