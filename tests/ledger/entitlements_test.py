@@ -110,6 +110,16 @@ class WithPayouts:
         self.assert_results(-100, 0, 95, 5)
         self.assert_holder(first, self.ann)
 
+    def test_a_ticket_returns_to_a_reseller_who_has_reached_the_limit_since_it_was_voided(self):
+        self.show = self.seller.publish(price=100, limitPerBuyer=1)
+        first, second = self.resale()
+        self.operator.does("POST", f"orders/{second['orderId']}/void", reason="a tout")
+        self.settles_at(lambda: self.seller.scan(second), "410 ticket_void")
+        [later] = self.book(self.ann)
+        self.operator.refund(second)
+        for ticket in (first, later):  # `usher verify` accepts this when the shop stops
+            self.assert_holder(ticket, self.ann)
+
     def test_a_chargeback_of_the_resale_returns_the_ticket(self):
         first, second = self.resale(second_card="laterDispute")
         self.charge_back(second)

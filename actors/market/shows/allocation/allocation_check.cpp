@@ -32,6 +32,15 @@ bool was_resold_by(const Ticket::State& ticket, const OrderId& order) {
                      [&](const Ticket::Resold& resold) { return resold.from == order; });
 }
 
+// After a chargeback or a resale. While it was void, its buyer was free to buy another.
+bool has_come_back(const Order::State& order, const TicketId& id, const Ticket::State& ticket) {
+  const Order::Payment* payment = order.captured_payment();
+  return (ticket.undone_return_at && payment && payment->has_dispute_in(Dispute::Status::won)) ||
+         std::ranges::any_of(order.resold, [&](const TicketResale& resale) {
+           return resale.ticket == id && resale.is_undone;
+         });
+}
+
 void report_excess(const LimitUses& uses, const std::string& kind, const ReplayReport& report) {
   for (const auto& [key, use] : uses)
     if (use.tickets > use.limit)
@@ -80,10 +89,7 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
         owner = index.find(show.categories[*owner].shares);
       const auto& quota = owner ? show.categories[*owner].name : seat.category;
       quotas[{order.show->id, quota}].add(seat.capacity);
-      // While a chargeback had voided it, the buyer was free to buy another.
-      if (ticket && ticket->undone_return_at && order.captured_payment() &&
-          order.captured_payment()->has_dispute_in(Dispute::Status::won))
-        continue;
+      if (ticket && has_come_back(order, seat.ticket, *ticket)) continue;
       const std::uint64_t limit = order.show->limit_per_buyer;
       buyers[{order.show->id, order.guest && ticket ? ticket->buyer.text : order.buyer.text}].add(
           limit == 0 ? std::numeric_limits<std::uint64_t>::max() : limit);
