@@ -73,7 +73,7 @@ std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& 
   if (lost.kept == Money{}) return text + "; it has already gone back to the buyer";
   const bool is_told =
       lost.has_order || lost.has_buyer || !lost.record.origin.value().address.empty();
-  return text + "; it is being refunded" +
+  return text + "; it is owed to the buyer" +
          (is_told ? "" : ", but its buyer is unknown and was not told");
 }
 

@@ -258,8 +258,16 @@ class Letter {
                 language_.time_with_zone(*request_.answer_by, "UTC"));
   }
 
+  [[nodiscard]] std::string lost_sale_line() const {
+    return line(
+        "The shop lost the order {text} through a technical fault, so that sale is undone. Its "
+        "buyer gets the whole price back, and you get no proceeds from it.",
+        request_.about);
+  }
+
   [[nodiscard]] MailText appeal() const {
-    const std::string end = order_line() + link(sales_page());
+    const std::string end =
+        (details_.order.is_lost ? lost_sale_line() : order_line()) + link(sales_page());
     if (request_.kind == MailKind::dispute_lost)
       return {say("Appeal lost: {title}"),
               line("The appeal against the chargeback of {amount} for \"{name}\" has failed.\nThe "
@@ -307,6 +315,10 @@ class Letter {
   }
 
   [[nodiscard]] MailText won_dispute() const {
+    if (details_.order.is_lost)
+      return {say("Dispute closed: {title}"),
+              line("The buyer's bank has closed its case about {amount} for \"{name}\".") +
+                  lost_sale_line() + link(sales_page())};
     if (details_.order.is_undone)
       return {say("Dispute closed: {title}"),
               line("The buyer's bank has closed its case about {amount} for \"{name}\".\nThe "

@@ -77,9 +77,12 @@ void tell_new_payee(MailBatch& mail, const OrderId& id, const Order::State& befo
 
 // A resale and a cancelled show have mails of their own, and a holder who gives a ticket back needs
 // none. The mail about a lost order announces a refund to the card, of what was not charged back.
+// After a refund has failed, its buyer is told when the next one is sent.
 bool is_announced(const Order::State& order, const Order::Payment& payment, const Refund& refund) {
   if (order.is_lost)
-    return refund.origin != Refund::Origin::manual && !payment.has_dispute_in(Dispute::Status::won);
+    return refund.origin != Refund::Origin::manual &&
+           !payment.has_dispute_in(Dispute::Status::won) &&
+           std::ranges::none_of(payment.refunds, &Refund::has_bounced);
   return refund.origin == Refund::Origin::resale || refund.origin == Refund::Origin::holder ||
          (order.is_called_off && refund.amount == Money{});
 }

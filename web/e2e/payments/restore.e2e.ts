@@ -373,7 +373,7 @@ test('a lost payment is refunded although its seller has withdrawn it, and becom
   const lost = await Purchase.paid(shop, { seller });
   shop.stripe.ledger.payOut(account);
   await restore();
-  expect((await recover(shop)).output).toMatch(/it is being refunded \(repaired\)/);
+  expect((await recover(shop)).output).toMatch(/it is owed to the buyer \(repaired\)/);
   await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
   await expectBooksAgree(shop);
@@ -438,10 +438,10 @@ test('the buyer of a lost order under appeal is promised no refund, and gets one
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: mail });
   const { ledger } = shop.stripe;
-  const buyer = await shop.person();
-  const address = await addressOf({ caller: buyer });
+  const [buyer, seller] = [await shop.person(), await shop.person()];
+  const [address, payee] = [await addressOf({ caller: buyer }), await addressOf({ caller: seller })];
   const restore = await shop.backUp();
-  const lost = await Purchase.paid(shop, { buyer });
+  const lost = await Purchase.paid(shop, { buyer, seller });
   await restore();
   const dispute = ledger.openDispute(lost.intent);
   ledger.closeDispute(dispute, 'lost');
@@ -452,11 +452,29 @@ test('the buyer of a lost order under appeal is promised no refund, and gets one
   expect(await sale()).toMatchObject({ refunded: 0, disputed: 20, owed: 0 });
   ledger.closeDispute(dispute, 'won');
   await inbox.take(address, /^Your dispute is closed/);
+  for (const subject of [/^Chargeback under appeal/, /^Dispute closed/]) expect((await inbox.take(payee, subject)).text).toContain('you get no proceeds');
   expect((await inbox.take(address, /^Refund/)).text).toContain('20.00 USD');
   expect(await sale()).toMatchObject({ refunded: 20, disputed: 0, owed: 0 });
   expect(inbox.subjectsFor(address).join()).not.toContain('Payment returned');
   await expect.poll(lost.kept).toBe(0);
   await expectBooksAgree(shop);
+});
+
+test('the buyer of a lost order whose dashboard refund had failed is told when the debt is paid', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const buyer = await shop.person();
+  const address = await addressOf({ caller: buyer });
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop, { buyer });
+  await restore();
+  ledger.failRefund(ledger.createRefund({ payment_intent: lost.intent.id }));
+  await recover(shop);
+  await inbox.take(address, /^Payment returned/);
+  await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'pay', reason: 'The card works again' });
+  expect((await inbox.take(address, /^Refund/)).text).toContain('20.00 USD');
+  await expect.poll(lost.kept).toBe(0);
 });
 
 test('a seller’s debt for a lost payment that was charged back is recorded again', async () => {

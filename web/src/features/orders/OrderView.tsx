@@ -27,7 +27,7 @@ const eventNames = () => ({
   paid: t`Paid`,
   cancelled: t`Cancelled`,
   refund_due: t`Refund on its way`,
-  refunded: t`Refunded`,
+  refunded: t`Payment went back`,
   refund_refused: t`Refund delayed`,
   settled_by_operator: t`Checked by hand`,
   intent_changed: '',

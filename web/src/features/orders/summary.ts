@@ -10,7 +10,10 @@ export const hasNoTicketLeft = ({ ticketStatus, tickets = [] }: Order): boolean 
 export function lossOf({ showCancelled, ticketStatus, tickets = [] }: Order): { title: string; body: string } {
   if (showCancelled) return { title: t`The show is cancelled`, body: t`Anything you paid goes back to you.` };
   const isAllResold = ticketStatus === 'resold' && tickets.every(({ status }) => status === 'resold');
-  return isAllResold ? { title: t`Resold`, body: t`Your code is no longer valid.` } : { title: t`This ticket is no longer valid`, body: t`It was given back, refunded, charged back or voided.` };
+  if (isAllResold) return { title: t`Resold`, body: t`Your code is no longer valid.` };
+  return tickets.length > 1
+    ? { title: t`These tickets are no longer valid`, body: t`They were given back, resold, refunded, charged back or voided.` }
+    : { title: t`This ticket is no longer valid`, body: t`It was given back, refunded, charged back or voided.` };
 }
 
 /** Then the show has no page. Only a takedown leaves a show without a venue. */

@@ -48,7 +48,7 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
         {sale.show && <p>{occasionText(sale.show)}</p>}
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${t`Order ${{ id: sale.orderId }}`}`}</p>
       </header>
-      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{t`This order has not been paid.`}</p>}
+      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{sale.payment?.status.startsWith('refund') ? t`This order was not completed, so its payment goes back to the buyer.` : t`This order has not been paid.`}</p>}
       <SaleFacts sale={sale} hasLinks={operatorToken === undefined} />
       <Proceeds sale={sale} />
       {/* The shop sends no money for the box office, so PayBack explains that debt. */}
