@@ -14,6 +14,7 @@ namespace {
 using namespace usher;
 using namespace usher::test;
 using namespace usher::test::booked_sale;
+using booked_sale::Payouts;  // not usher::Payouts
 
 RefundReport made(std::int64_t amount, TimeMs at) {
   RefundReport report{"re_" + std::to_string(at), {}, Refund::Status::succeeded, Money{amount}};
