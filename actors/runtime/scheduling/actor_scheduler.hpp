@@ -1,4 +1,4 @@
-// CAF's scheduler, with one difference. Every actor that ends tells CAF's clock to cancel its
+// CAF's scheduler, with a quieter clock. Every actor that ends tells CAF's clock to cancel its
 // timeouts, which wakes the clock's thread, whether it ever had one or not; hosts come and go by
 // the thousand in a second and have none. This clock is not told of those.
 // (CAF 0.17.6: local_actor::cleanup, detail::thread_safe_actor_clock::push.)
@@ -6,12 +6,13 @@
 
 #include <atomic>
 #include <caf/detail/thread_safe_actor_clock.hpp>
-#include <caf/policy/work_sharing.hpp>
 #include <caf/scheduler/coordinator.hpp>
 #include <cstdint>
 #include <mutex>
 #include <unordered_set>
 #include <utility>
+
+#include "actors/runtime/scheduling/unlogged_worker.hpp"
 
 namespace usher {
 
@@ -79,7 +80,7 @@ class QuietClock final : public caf::detail::thread_safe_actor_clock {
 // One queue for all workers: CAF's default, work stealing, polls when idle, which costs a core that
 // the journal and the front need, and its sleeps delay a message by 50 us and more
 // (docs/performance.md).
-class ActorScheduler final : public caf::scheduler::coordinator<caf::policy::work_sharing> {
+class ActorScheduler final : public caf::scheduler::coordinator<UnloggedSharing> {
  public:
   using coordinator::coordinator;
   static caf::actor_system::module* make(caf::actor_system& system, caf::detail::type_list<>) {
