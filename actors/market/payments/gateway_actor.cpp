@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
@@ -556,7 +557,8 @@ class Gateway {
   std::set<PaymentId> asking_;               // one request at a time per payment
   std::map<PaymentId, Tried> tried_;         // of payments that are not settled
   std::map<PaymentId, Instant> open_since_;  // asked about since then, and their orders wait
-  std::map<PaymentId, Told> told_;      // of those that are, and their orders may not know it yet
+  // Settled payments, whose orders may not know it yet.
+  std::unordered_map<PaymentId, Told> told_;
   std::deque<PaymentId> told_in_turn_;  // the oldest first
   std::map<ShardNumber, Lead> leads_;
   Instant forgotten_at_;  // payments that are not in it may have been tried until then
