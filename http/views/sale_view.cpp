@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "actors/market/domain/sales/billing.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "http/views/invoices/invoice_view.hpp"
 #include "http/views/json_views.hpp"
@@ -86,12 +87,6 @@ void write_disputes(JsonWriter& json, const Order::State& order, const Currency&
   json.end_array();
 }
 
-bool is_resale_undone(const Order::State& order, const TicketId& ticket) {
-  return !order.find_resale(ticket) &&
-         std::any_of(order.resold.begin(), order.resold.end(),
-                     [&](const TicketResale& resale) { return resale.ticket == ticket; });
-}
-
 void write_item(JsonWriter& json, const Order::State& order, const LineItem& item,
                 SaleViewer viewer, const Currency& currency) {
   json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
@@ -101,7 +96,8 @@ void write_item(JsonWriter& json, const Order::State& order, const LineItem& ite
   const TicketReturn* returned = order.find_return(item.ticket);
   if (returned && returned->void_reason) json.field("voidReason", *returned->void_reason);
   if (returned && returned->to_reseller) json.field("toReseller", true);
-  if (is_resale_undone(order, item.ticket)) json.field("resaleUndone", true);
+  if (!order.find_resale(item.ticket) && has_undone_resale(order, item.ticket))
+    json.field("resaleUndone", true);
   json.end_object();
 }
 

@@ -24,6 +24,16 @@ bool needs_review(const Order::Payment& payment) {
   return payment.books && payment.books->needs_review;
 }
 
+// The latest refund, or null. A debt is better explained by one that has not succeeded.
+const Refund* shown_refund(const Order::Payment& payment, bool is_owed) {
+  const auto& all = payment.refunds;
+  const auto unsent = std::find_if(all.rbegin(), all.rend(), [](const Refund& refund) {
+    return refund.status != Refund::Status::succeeded;
+  });
+  if (is_owed && unsent != all.rend()) return &*unsent;
+  return all.empty() ? nullptr : &all.back();
+}
+
 void write_postings(JsonWriter& json, const std::vector<Posting>& postings,
                     const Currency& currency) {
   json.array(postings, [&](JsonWriter& out, const Posting& posting) {
@@ -108,11 +118,7 @@ struct PaymentRows {
     json.field("disputeOpen", payment.has_dispute_in(Dispute::Status::open) ||
                                   payment.has_dispute_in(Dispute::Status::inquiry));
     if (payment.has_dispute_in(Dispute::Status::lost)) json.field("chargedBack", true);
-    auto shown = std::find_if(all.rbegin(), all.rend(), [&](const Refund& refund) {
-      return of[owed] == 0 || refund.status != Refund::Status::succeeded;
-    });
-    if (shown == all.rend()) shown = all.rbegin();
-    if (shown != all.rend()) {
+    if (const Refund* shown = shown_refund(payment, of[owed] != 0)) {
       json.field("refundStatus", status_name(shown->status));
       if (!shown->failure.empty()) json.field("failure", shown->failure);
     }

@@ -131,6 +131,12 @@ bool is_paid_again(const Order::State& order, const TicketId& ticket) {
          !is_refunded && !ends_all_tickets(order, *payment);
 }
 
+bool has_undone_resale(const Order::State& order, const TicketId& ticket) {
+  return std::ranges::any_of(order.resold, [&](const TicketResale& resale) {
+    return resale.ticket == ticket && resale.is_undone;
+  });
+}
+
 bool is_relistable(const OrderId& id, const Order::State& order, const TicketId& ticket_id,
                    const Ticket::State& ticket) {
   const TicketReturn* returned = order.find_return(ticket_id);

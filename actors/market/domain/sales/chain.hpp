@@ -46,6 +46,9 @@ namespace usher {
 // A chargeback took the ticket back, the shop has since won, and the buyer is owed nothing for it.
 [[nodiscard]] bool is_paid_again(const Order::State& order, const TicketId& ticket);
 
+// The order resold the ticket, and that resale was undone. It may have resold it again since.
+[[nodiscard]] bool has_undone_resale(const Order::State& order, const TicketId& ticket);
+
 // Whether the order has given the ticket up, and nothing else would put it back on sale. A ticket
 // that a reseller was paid for belongs to that reseller again if its money goes back.
 [[nodiscard]] bool is_relistable(const OrderId& id, const Order::State& order,

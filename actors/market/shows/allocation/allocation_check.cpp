@@ -5,6 +5,7 @@
 #include <map>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 
 namespace usher {
 namespace {
@@ -36,9 +37,7 @@ bool was_resold_by(const Ticket::State& ticket, const OrderId& order) {
 bool has_come_back(const Order::State& order, const TicketId& id, const Ticket::State& ticket) {
   const Order::Payment* payment = order.captured_payment();
   return (ticket.undone_return_at && payment && payment->has_dispute_in(Dispute::Status::won)) ||
-         std::ranges::any_of(order.resold, [&](const TicketResale& resale) {
-           return resale.ticket == id && resale.is_undone;
-         });
+         has_undone_resale(order, id);
 }
 
 void report_excess(const LimitUses& uses, const std::string& kind, const ReplayReport& report) {
