@@ -657,6 +657,22 @@ TEST_CASE("a payment whose order is lost too makes a cancelled order that owes i
   CHECK(Order::decide(&other, adopt, 5'000).error() == Rejection::payment_mismatch);
 }
 
+TEST_CASE("an adopted payment that is disputed or wholly charged back asks for no refund") {
+  for (const auto status : {Dispute::Status::open, Dispute::Status::lost}) {
+    Order::AdoptPayment adopt{payment(7), {PaymentMode::live, true}, {}, "pi", "ch_7"};
+    adopt.disputes = std::vector<Dispute>{{"dp_1", status, price}};
+    const Order::State cancelled = order_cancelled.state();
+    const auto decided = Order::decide(&cancelled, adopt, 5'000);
+    const Order::State order = *evolved<Order>(cancelled, decided.value().events);
+    const Order::Payment& adopted = *order.find_payment(payment(7));
+    CHECK(adopted.has_dispute_in(status));
+    CHECK(balances_of(order, adopted)[owed] ==
+          (status == Dispute::Status::open ? -price.minor : 0));
+    for (const Order::Effect& effect : decided->effects)
+      CHECK_FALSE(std::holds_alternative<Order::GatewayCall>(effect));
+  }
+}
+
 TEST_CASE("whatever happens to a sale, its postings add up to its position") {
   for (Seed seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);

@@ -10,6 +10,17 @@
 namespace usher {
 namespace {
 
+std::optional<Dispute> open_or_lost_dispute(const GatewayRecord& record) {
+  const Dispute::Status status = record.dispute_status;
+  if (record.kind != GatewayRecord::Kind::dispute || !record.anomaly.empty() ||
+      (status != Dispute::Status::open && status != Dispute::Status::lost))
+    return std::nullopt;
+  Dispute dispute{record.id, status, record.amount, record.reason};
+  if (record.answer_by) dispute.answer_by = *record.answer_by;
+  if (record.is_appeal) dispute.is_under_appeal = true;
+  return dispute;
+}
+
 struct PaymentComparison {
   using Kind = GatewayRecord::Kind;
   using Status = Order::PaymentStatus;
@@ -291,9 +302,11 @@ std::vector<UnknownPayment> GatewayLedger::unknown_records() const {
     UnknownPayment& unknown =
         found.emplace_back(UnknownPayment{record, record.at, kept_of(record)});
     Money undone;
-    for (const GatewayRecord* each : of_charge(record.id))
+    for (const GatewayRecord* each : of_charge(record.id)) {
       if (each->kind == GatewayRecord::Kind::refund || each->is_chargeback())
         undone.minor += each->amount.minor;
+      if (const auto dispute = open_or_lost_dispute(*each)) unknown.disputes.push_back(*dispute);
+    }
     unknown.is_undone = undone >= record.amount;
     for (const auto& related : by_payment_.at(*record.payment))
       unknown.started_at = std::min(unknown.started_at, records_.at(related).at);

@@ -26,6 +26,8 @@ struct UnknownPayment {
   bool is_order_open = false;  // so adopting the payment refunds nothing
   bool has_buyer = false;
   bool has_payee = false;
+
+  std::vector<Dispute> disputes = {};  // those that are open or lost
 };
 
 // One of Usher's own transfers, and what it did to the balance.

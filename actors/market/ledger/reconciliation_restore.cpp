@@ -32,6 +32,7 @@ Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
   const PaymentTerms terms{mode, true, 0, origin.destination, std::min(origin.fee, charge.amount)};
   Order::AdoptPayment adopt{charge.payment.value(), terms, origin.books, origin.intent, charge.id};
   if (lost.is_undone) adopt.is_undone = true;
+  if (!lost.disputes.empty()) adopt.disputes = lost.disputes;
   if (lost.has_order) return adopt;
   LostOrder order{.ticket = TicketId{origin.order.value().bytes()},
                   .buyer = origin.buyer,

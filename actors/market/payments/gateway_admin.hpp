@@ -92,6 +92,7 @@ struct GatewayRecord {
   bool is_unused = false;                    // an intent that was never confirmed
   std::optional<GatewayPayout> payout = {};
   std::optional<TransferUnits> converted = {};  // the transfer of a charge; then `amount` is zero
+  std::string reason = {};                      // of a dispute
 
   // The buyer keeps the money of a lost dispute during its appeal.
   [[nodiscard]] bool is_chargeback() const {

@@ -66,6 +66,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
       return parse_dispute(object, currency).map([&](const Dispute& dispute) {
         record.dispute_status = dispute.status;
         record.is_appeal = dispute.is_under_appeal.has_value();
+        record.reason = dispute.reason;
         record.answer_by = dispute.answer_by.as_optional();
         return dispute.amount;
       });

@@ -283,7 +283,17 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                 order.ticket.id.hex(), title});
     if (adopted && adopted->is_undone) is_undone = true;
   }
+  for (const Order::Event& event : events) {
+    const auto* changed = std::get_if<Order::DisputeChanged>(&event);
+    if (!changed) continue;
+    // An adopted payment may come with disputes.
+    const bool is_known = before && before->find_payment(changed->payment);
+    const Order::State& holder = is_known ? *before : order;
+    if (const UserId* payee = payee_of(holder, changed->payment))
+      tell_of_dispute(mail, id, holder, *payee, changed->dispute);
+  }
   if (!before) {
+    if (order.is_lost) tell_of_money_taken_back(mail, id, {}, order, order.payments.front());
     if (order.show && order.show->is_offer)
       mail.add({MailKind::waiting_list_offer, order.buyer, id.hex(), title, order.total(), quantity,
                 order.deadline});
@@ -291,9 +301,6 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   }
   std::uint64_t voided = 0;
   for (const Order::Event& event : events) {
-    if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
-      if (const UserId* payee = payee_of(*before, changed->payment))
-        tell_of_dispute(mail, id, *before, *payee, changed->dispute);
     if (const auto* settled = std::get_if<Order::OperatorSettled>(&event))
       tell_of_verdict(mail, id, *before, *settled);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);

@@ -72,7 +72,8 @@ void Bank::add_records(const Entry& entry, std::vector<GatewayRecord>& records) 
                        .amount = dispute.amount,
                        .charge = charge,
                        .dispute_status = dispute.status,
-                       .answer_by = dispute.answer_by.as_optional()});
+                       .answer_by = dispute.answer_by.as_optional(),
+                       .reason = dispute.reason});
   if (entry.is_under_appeal) {
     records.back().dispute_status = Dispute::Status::open;
     records.back().is_appeal = true;

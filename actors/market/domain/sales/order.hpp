@@ -268,6 +268,8 @@ struct Order {
     std::string charge;
     AddedField<LostOrder, 13> lost = {};
     AddedField<bool, 13> is_undone = {};  // true or empty: refunds or disputes took all of it
+    // Those that are open or lost, so that the order does not try to refund what they took.
+    AddedField<std::vector<Dispute>, 13> disputes = {};
     bool operator==(const AdoptPayment&) const = default;
   };
   struct Reinstate {  // see is_paid_again()

@@ -430,10 +430,14 @@ Order::Decision decide_books(const Order::State& order, const Order::AdoptPaymen
   books.is_advanced = order.status != Order::Status::created;
   change.record<Order::PaymentAdopted>(adopt.terms, books, adopt.intent, now, adopt.lost,
                                        adopt.is_undone);
-  if (order.status == Order::Status::created)
+  if (order.status == Order::Status::created) {
     change.record<Order::Paid>(adopt.charge, now);
-  else
-    change.record<Order::RefundDue>(adopt.charge, now);
+    return change.finish();
+  }
+  change.record<Order::RefundDue>(adopt.charge, now);
+  if (adopt.disputes)
+    observe_returns(
+        change, {adopt.payment, GatewayEndpoint::list_disputes, DisputesReport{*adopt.disputes}});
   return change.finish();
 }
 
