@@ -6943,7 +6943,9 @@ components:
         showCancelled: {type: boolean, description: Present once the order knows that its show is cancelled.}
         invoicePending: {type: boolean, description: Present while an invoice or credit note waits for its number.}
         invoices: {type: array, items: {$ref: '#/components/schemas/Invoice'}}
+        lost: {type: boolean, description: "Present if a restore lost the order, and the reconciliation made it again from its payment."}
         refunded: {type: number, description: Refunds that were sent.}
+        refundedInAnotherWay: {type: number, description: "The part of `refunded` that the operator did not pay through the gateway. Absent if it is 0."}
         disputed: {type: number, description: Lost disputes.}
         owed: {type: number, description: "Owed to the buyer, including refunds that are requested or pending."}
         fee: {type: number, description: The platform's share. Not shown to the buyer.}

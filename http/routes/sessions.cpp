@@ -63,7 +63,8 @@ asio::awaitable<tl::expected<Session, Response>> guest_session(Context& context,
   const auto order = co_await std::move(reading);
   if (!order) co_return tl::unexpected{problem(order.error())};
   const Order::State& state = *order->state;
-  if (!state.guest || state.guest->link_at != link->epoch)
+  // An order that a restore has lost does not know its link, and has no tickets to protect.
+  if (!state.is_lost && (!state.guest || state.guest->link_at != link->epoch))
     co_return tl::unexpected{not_authorized()};
   if (state.buyer != guest_of(link->id))
     co_return tl::unexpected{error_response(

@@ -153,6 +153,7 @@ void write_records(JsonWriter& json, const Order::State& order, const Currency& 
     json.field("address", contact->address).field("taxId", contact->tax_id).end_object();
   }
   if (order.is_called_off) json.field("showCancelled", true);
+  if (order.is_lost) json.field("lost", true);
   if (order.guest) json.field("guest", order_of_guest(order.buyer).has_value());
   if (const auto& terms = order.accepted_terms)
     json.key("terms")
@@ -171,6 +172,13 @@ void add_amounts(SaleAmounts& sum, const SaleAmounts& more) {
   for (const auto part : {&SaleAmounts::gross, &SaleAmounts::refunded, &SaleAmounts::charged_back,
                           &SaleAmounts::owed, &SaleAmounts::fee, &SaleAmounts::net})
     add_bounded(sum.*part, more.*part);
+}
+
+Money refunded_in_another_way(const Order::State& order) {
+  Money sum;
+  for (const Order::Payment& payment : order.payments)
+    add_bounded(sum, other_refunds_of(order, payment));
+  return sum;
 }
 
 // An order without a sale may still have taken money, which goes back to its buyer.
@@ -276,6 +284,8 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   write_price_parts(json, order, currency);
   write_records(json, order, currency);
   money("refunded", amounts.refunded);
+  if (const Money other = refunded_in_another_way(order); other != Money{})
+    money("refundedInAnotherWay", other);
   money("disputed", amounts.charged_back);
   money("owed", amounts.owed);
   if (viewer.is_seller) {

@@ -80,6 +80,7 @@ OrderNow order_now(const Order::State& order) {
       order.resold, [&](const TicketResale& each) { return !is_forfeited(order, each.ticket); });
   for (const Order::Payment& payment : order.payments) {
     now.refunded.minor += accepted_refunds(payment).minor;
+    if (payment.has_dispute_in(Dispute::Status::lost)) now.is_charged_back = true;
     now.owed.minor -= balances_of(order, payment)[LedgerAccount::owed];
   }
   now.withheld = withheld_of(order);

@@ -340,11 +340,36 @@ class Letter {
   }
 
   [[nodiscard]] MailText reversed_chargeback() const {
+    const std::string rest = details_.has_lost_account
+                                 ? validity_line()
+                                 : line(
+                                       "The order's page shows which tickets are valid, and any "
+                                       "refund that you are owed.");
     return {say("Your dispute is closed: {title}"),
             line("Your bank has closed its case about {amount} for \"{name}\". If it had returned "
-                 "that money to you, it has now reversed that.\nThe order's page shows which "
-                 "tickets are valid, and any refund that you are owed.") +
-                order_link()};
+                 "that money to you, it has now reversed that.") +
+                rest + order_link()};
+  }
+
+  [[nodiscard]] MailText lost_order() const {
+    const std::string loss = line(
+        "The shop had a technical fault and lost your order {text} for \"{name}\". Its tickets are "
+        "not valid, also if you have passed them on.",
+        request_.about);
+    if (details_.order.is_charged_back)
+      return {say("Order lost: {title}"),
+              loss +
+                  line("Your bank has returned a part of your payment, and a card takes no refund "
+                       "after that. The shop has to pay the other {amount} in another way. Please "
+                       "contact it if it has not done so.") +
+                  order_link()};
+    return {say("Payment returned: {title}"),
+            loss +
+                line("{amount} will be refunded to the card that you paid with. With any earlier "
+                     "refunds, that is all that you paid. If you have disputed the payment, your "
+                     "bank decides first. If it returns only a part, contact the shop for the "
+                     "rest.\nSee what the shop has on sale now:") +
+                url("/")};
   }
 
   [[nodiscard]] MailText withheld_proceeds() const {
@@ -612,15 +637,7 @@ MailText Letter::text() const {
     case MailKind::resale_restated:
       return restatement();
     case MailKind::payment_returned:
-      return {say("Payment returned: {title}"),
-              line("The shop had a technical fault and lost your order {text} for \"{name}\". Its "
-                   "tickets are not valid, also if you have passed them on.\n{amount} will be "
-                   "refunded to the card that you paid with. With any earlier refunds, that is all "
-                   "that you paid. If you have disputed the payment, your bank decides first. If "
-                   "it returns only a part, contact the shop for the rest.\nSee what the shop has "
-                   "on sale now:",
-                   request_.about) +
-                  url("/")};
+      return lost_order();
     case MailKind::sale_lost:
       return {say("Sale undone: {title}"),
               line("The shop had a technical fault and lost the order {text} for \"{name}\". Its "

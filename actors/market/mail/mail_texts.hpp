@@ -34,7 +34,8 @@ struct OrderNow {
   bool is_undone = false;  // all its tickets have gone back to a reseller or on sale, for a refund
   Money refunded = {};     // with the refunds that are pending
   Money owed = {};
-  Money withheld = {};  // from the proceeds of a resale
+  Money withheld = {};           // from the proceeds of a resale
+  bool is_charged_back = false;  // wholly or in part
 };
 
 struct MailDetails {

@@ -88,24 +88,34 @@ Task<Recipient> account_for(Invocation call, MailRequest request, std::optional<
   co_return Recipient{email, {email}, account};
 }
 
+Task<Recipient> with_guest_page(Invocation call, Recipient guest, SignedId link) {
+  const auto token = co_await guest_token(call, link);
+  if (!token) co_return tl::unexpected{token.error()};
+  guest.guest_page = "/orders/" + link.id.hex() + "#guest=" + *token;
+  co_return guest;
+}
+
+Task<Recipient> guest_of_lost_order(Invocation call, UserId user, SignedId link) {
+  const auto guest = co_await party_to_lost_order(call, link.id, user);
+  if (!guest) co_return guest;
+  co_return co_await with_guest_page(call, *guest, link);
+}
+
 // A guest's order may have joined an account while the mail waited.
 Task<Recipient> user_for(Invocation call, MailRequest request, std::optional<OrderId> about) {
   const auto id = order_of_guest(request.to);
   if (!id) co_return co_await account_for(call, request, about);
   const auto order = co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
   if (!order) co_return tl::unexpected{order.error()};
-  if (order->state->is_lost) co_return co_await party_to_lost_order(call, *id, request.to);
+  if (order->state->is_lost)
+    co_return co_await guest_of_lost_order(call, request.to, {*id, order->state->placed_at});
   request.to = order->state->buyer;
   if (!order_of_guest(request.to)) co_return co_await account_for(call, request, about);
   const std::string email = order->state->contact.value_or(Contact{}).email;
   if (email.empty()) co_return rejected_as(Rejection::not_found);
   Recipient guest{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
   if (!guest.guest) co_return guest;
-  const SignedId link{*id, guest.guest->link_at};
-  const auto token = co_await guest_token(call, link);
-  if (!token) co_return tl::unexpected{token.error()};
-  guest.guest_page = "/orders/" + id->hex() + "#guest=" + *token;
-  co_return guest;
+  co_return co_await with_guest_page(call, guest, {*id, guest.guest->link_at});
 }
 
 // The longest-standing owner whose account is open.

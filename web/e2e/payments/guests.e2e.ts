@@ -155,9 +155,27 @@ test('a link survives a restore, and the guest of a lost order is refunded and t
   const [path = '', token = ''] = linkIn(await inbox.take(kept.email, /^Your tickets/)).split('#guest=');
   const restore = await shop.backUp();
   await buyTwo(lost, card_numbers.visa);
-  await inbox.take(lost.email, /^Your tickets/);
+  const lostLink = linkIn(await inbox.take(lost.email, /^Your tickets/));
   await restore();
   await shop.reconcile('--original-stopped');
   expect(await new Caller(shop.node().url, { Authorization: `Bearer ${token}` }).ok('GET', `/api${path}/tickets`)).toHaveLength(2);
   expect((await inbox.take(lost.email, /^Payment returned/)).text).toContain('25.00');
+  await lost.goto(lostLink);
+  await lost.page.getByText('The shop lost this order').waitFor();
+  await lost.page.getByText('Refunded: $25.00').waitFor();
+  expect(await lost.page.getByText('You get no mail').count()).toBe(0);
+});
+
+test('the mail about a lost order’s chargeback has a link that opens it for its guest', async () => {
+  const { ledger } = shop.stripe;
+  const restore = await shop.backUp();
+  const guest = await arrive();
+  await buyTwo(guest, card_numbers.visa);
+  const id = /orders\/(\w+)/.exec(linkIn(await inbox.take(guest.email, /^Your tickets/)))?.[1] ?? '';
+  await restore();
+  for (const intent of ledger.intentsOf(id)) ledger.closeDispute(ledger.openDispute(intent), 'lost');
+  await shop.reconcile('--original-stopped');
+  const other = await arrive();
+  await other.goto(linkIn(await inbox.take(guest.email, /^Your payment was charged back/)));
+  await other.page.getByText('Dispute closed, payment charged back: $25.00').waitFor();
 });

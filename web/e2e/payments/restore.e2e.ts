@@ -411,7 +411,7 @@ test('the refund of a lost payment is owed and tried again like any other, and w
   await expect.poll(refused.kept).toBe(0);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/disputes')).toMatchObject([{ orderId: disputed.id }]);
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
-  expect(await shop.operator.ok('GET', `/api/orders/${disputed.id}/payment`)).toMatchObject({ refunded: 0, owed: 20 });
+  expect(await shop.operator.ok('GET', `/api/orders/${disputed.id}/payment`)).toMatchObject({ refunded: 0, owed: 20, refunds: [] });
   ledger.closeDispute(dispute, 'won');
   await expect.poll(disputed.kept).toBe(0);
   await expectBooksAgree(shop);
@@ -449,7 +449,7 @@ test('the buyer of a lost order under appeal is promised no refund, and gets one
   expect((await recover(shop)).output).toContain('it has already gone back to the buyer');
   expect((await inbox.take(address, /^Your payment was charged back/)).text).toContain('its tickets are not valid');
   const sale = () => buyer.ok('GET', `/api/orders/${lost.id}/payment`);
-  expect(await sale()).toMatchObject({ refunded: 0, disputed: 20, owed: 0 });
+  expect(await sale()).toMatchObject({ refunded: 0, disputed: 20, owed: 0, refunds: [], disputes: [{ reason: dispute.reason, underAppeal: true }] });
   ledger.closeDispute(dispute, 'won');
   await inbox.take(address, /^Your dispute is closed/);
   for (const subject of [/^Chargeback under appeal/, /^Dispute closed/]) expect((await inbox.take(payee, subject)).text).toContain('you get no proceeds');
@@ -458,6 +458,23 @@ test('the buyer of a lost order under appeal is promised no refund, and gets one
   expect(inbox.subjectsFor(address).join()).not.toContain('Payment returned');
   await expect.poll(lost.kept).toBe(0);
   await expectBooksAgree(shop);
+});
+
+test('the buyer of a lost order that was partly charged back is promised no card refund, and sees the payment of the rest', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const buyer = await shop.person();
+  const address = await addressOf({ caller: buyer });
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop, { buyer });
+  await restore();
+  ledger.closeDispute(ledger.openDispute(lost.intent, 500), 'lost');
+  await recover(shop);
+  expect((await inbox.take(address, /^Order lost/)).text).toContain('the other 15.00 USD in another way');
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, owed: 15, refundStatus: 'failed' }]);
+  await shop.operator.ok('POST', `/api/admin/payments/${lost.intent.metadata.payment}/settle`, { orderId: lost.id, verdict: 'refunded', note: 'By bank transfer' });
+  expect(await buyer.ok('GET', `/api/orders/${lost.id}/payment`)).toMatchObject({ lost: true, refunded: 15, refundedInAnotherWay: 15, disputed: 5, owed: 0 });
 });
 
 test('the buyer of a lost order whose dashboard refund had failed is told when the debt is paid', async () => {

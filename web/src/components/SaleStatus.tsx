@@ -33,8 +33,8 @@ const refundSources = () => ({
   automatic: t`automatically`,
 });
 
-// The shop repeats a refund that failed. Only the latest of its own attempts is of interest.
-const isSuperseded = ({ source, status }: Refund, index: number, all: Refund[]): boolean => source === 'automatic' && status === 'failed' && index < all.length - 1;
+// The shop repeats a refund that failed. Only the latest of its own attempts is of interest, and only while something is owed.
+const shownRefunds = ({ refunds, owed }: Sale): Refund[] => refunds.filter(({ source, status }, index) => source !== 'automatic' || status !== 'failed' || (owed > 0 && index === refunds.length - 1));
 
 function whyOwed({ refunds, disputes }: Sale): keyof ReturnType<typeof owedReasons> {
   if (refunds.some(({ awaitsCover }) => awaitsCover)) return 'awaitsCover';
@@ -45,7 +45,9 @@ function whyOwed({ refunds, disputes }: Sale): keyof ReturnType<typeof owedReaso
 
 export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: boolean }): ReactNode {
   const currency = useCurrency();
-  const refunds = sale.refunds.filter((...each) => !isSuperseded(...each));
+  const refunds = shownRefunds(sale);
+  // A payment that bought nothing has no refund record of that.
+  const paidOtherwise = refunds.some(({ inAnotherWay }) => inAnotherWay) ? undefined : sale.refundedInAnotherWay;
   const voided = sale.items.filter(({ voidReason }) => voidReason !== undefined);
   const undone = sale.items.some(({ toReseller }) => toReseller)
     ? { title: t`The resale was undone`, body: t`Its payment went back, so the ticket returns to the reseller with a new code, unless it was used.` }
@@ -61,6 +63,12 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
           {reason && <p>{refundFailures()[reason] ?? reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}
+      {paidOtherwise !== undefined && (
+        <li data-status="succeeded">
+          <strong>{`${refundStates().succeeded}: ${money(paidOtherwise, currency)}`}</strong>
+          <p>{t`The shop paid this in another way, not to the card.`}</p>
+        </li>
+      )}
       {sale.disputes.map(({ id, status, amount, answerBy, underAppeal }) => (
         <li key={id} data-status={status}>
           <strong>{`${underAppeal ? t`Payment charged back, appeal open` : disputeStates()[status]}: ${money(amount, currency)}`}</strong>

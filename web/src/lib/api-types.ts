@@ -4498,8 +4498,12 @@ export interface components {
             /** @description Present while an invoice or credit note waits for its number. */
             invoicePending?: boolean;
             invoices?: components["schemas"]["Invoice"][];
+            /** @description Present if a restore lost the order, and the reconciliation made it again from its payment. */
+            lost?: boolean;
             /** @description Refunds that were sent. */
             refunded: number;
+            /** @description The part of `refunded` that the operator did not pay through the gateway. Absent if it is 0. */
+            refundedInAnotherWay?: number;
             /** @description Lost disputes. */
             disputed: number;
             /** @description Owed to the buyer, including refunds that are requested or pending. */

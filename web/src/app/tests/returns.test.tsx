@@ -46,6 +46,12 @@ test('the shop’s failed attempts are not listed once another one follows', asy
   expect(screen.getByRole('main')).not.toHaveTextContent(/Refund failed|owed/);
 });
 
+test('a debt that the shop paid in another way is listed as refunded, without the failed attempt', async () => {
+  openOrder({ refunded: 15, refundedInAnotherWay: 15, refunds: [refundOf({})] });
+  expect((await screen.findByText('Refunded: $15.00')).parentElement).toHaveTextContent('in another way');
+  expect(screen.getByRole('main')).not.toHaveTextContent(/Refund failed|owed/);
+});
+
 test('a voided ticket has its reason', async () => {
   openOrder({}, { voidReason: 'Bought by a bot' });
   expect((await screen.findByText('Bought by a bot')).closest('li')).toHaveTextContent('Voided without a refund: ConcertReason: Bought by a bot');

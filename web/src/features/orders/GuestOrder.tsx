@@ -70,6 +70,7 @@ function Contact({ order, children }: { order: Order; children: ReactNode }): Re
   const email = sale?.contact?.email;
   const { sendsMail } = useShop();
   const [isOpen, setOpen] = useState(false);
+  if (sale?.lost) return null;
   return (
     <div>
       <p>{!sale ? '\u00a0' : email && sendsMail ? t`Mail about this order goes to ${email}.` : t`You get no mail about this order, so keep its link.`}</p>

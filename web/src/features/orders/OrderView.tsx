@@ -101,7 +101,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
           <Stage order={order} expired={expired} history={history} passes={passes.filter((pass) => pass.orderId === order.id)} />
           <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order, setPasses)}</Suspense>
           {!isOpen && <OrderSeats order={order} />}
-          <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed')) && <AfterSale order={order} />}</Suspense>
+          <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
         </div>
         <OrderTrail history={totalOf(order) === 0 ? history.filter(({ event }) => !event.startsWith('refund')) : history} />
       </div>
