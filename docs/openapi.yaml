@@ -8326,7 +8326,8 @@ components:
         orderStatus: {type: string, enum: [created, 'awaiting:payment', complete, cancelled]}
         since: {type: string, format: date-time}
         ageMs: {type: integer, format: int64}
-        amount: {type: number}
+        amount: {type: number, description: The whole payment.}
+        owed: {type: number, description: "What is owed to the buyer and not on its way, which the verdict `refunded` records as paid. Absent if it is 0."}
         currency: {type: string}
         userId: {type: string}
         ticketId: {$ref: '#/components/schemas/Id'}

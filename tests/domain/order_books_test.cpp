@@ -284,6 +284,40 @@ TEST_CASE("late money whose refund comes back is owed again") {
   CHECK(sale.credit(other_refunds) == 10'000);
 }
 
+TEST_CASE("late money that was paid in another way stays paid when other money comes back") {
+  Sale sale{Payouts::none};
+  sale.run(Order::AdoptPayment{payment(2), {PaymentMode::live, true}, {}, "pi", "ch_2"});
+  const auto dispute_is = [&](Dispute::Status status, Money amount) {
+    sale.run(Order::Observe{payment(2), Endpoint::list_disputes,
+                            DisputesReport{{{"dp", status, amount}}}});
+  };
+  const auto refund_is = [&](Refund::Status status) {
+    sale.run(Order::Observe{payment(2), Endpoint::list_refunds,
+                            RefundsReport{{{"re", {}, status, {3'000}}}}});
+  };
+  const Order::SettleByOperator verdict{payment(2), Order::Verdict::refunded, {}, "By bank"};
+  std::int64_t paid = 7'000;
+  SUBCASE("a partial chargeback is reversed") {
+    dispute_is(Dispute::Status::lost, {3'000});
+    sale.run(verdict);
+    dispute_is(Dispute::Status::won, {3'000});
+  }
+  SUBCASE("a partial refund fails") {
+    refund_is(Refund::Status::succeeded);
+    sale.run(verdict);
+    refund_is(Refund::Status::failed);
+  }
+  SUBCASE("a later chargeback is reversed") {
+    paid = 10'000;
+    sale.run(verdict);
+    dispute_is(Dispute::Status::lost, {10'000});
+    CHECK(sale.credit(other_refunds) == paid);
+    dispute_is(Dispute::Status::won, {10'000});
+  }
+  CHECK(sale.credit(other_refunds) == paid);
+  CHECK(sale.credit(owed) == 10'000 - paid);
+}
+
 TEST_CASE("the operator's advance for one debt does not pay for the seller's next refund") {
   Sale sale{Payouts::held, {10'000, 10'000}};
   sale.release();

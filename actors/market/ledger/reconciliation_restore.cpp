@@ -67,14 +67,17 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
   co_return adopted;
 }
 
-std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& order) {
+std::string outcome_of_adoption(const ReconciliationScope& scope, const UnknownPayment& lost,
+                                const Order::State& order) {
   const Order::Payment* sale = order.captured_payment();
   if (sale && sale->id == lost.record.payment) return "; it now pays for its order";
   const std::string text = lost.has_order ? "; its order cannot use it any more" : " and its order";
   if (lost.kept == Money{}) return text + "; it has already gone back to the buyer";
   const bool is_told =
       lost.has_order || lost.has_buyer || !lost.record.origin.value().address.empty();
-  return text + "; it is owed to the buyer" +
+  const std::string owed =
+      lost.kept == lost.record.amount ? "it" : scope.text(lost.kept) + " of it";
+  return text + "; " + owed + " is owed to the buyer" +
          (is_told ? "" : ", but its buyer is unknown and was not told");
 }
 
@@ -188,7 +191,7 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   if (!order && !is(order.error(), Rejection::payment_mismatch))
     co_return tl::unexpected{order.error()};
   outcome.repaired = order.has_value();
-  outcome.detail += order ? recovery::outcome_of_adoption(lost, *order->state)
+  outcome.detail += order ? recovery::outcome_of_adoption(scope, lost, *order->state)
                           : ", and its order has another total";
   co_return outcome;
 }

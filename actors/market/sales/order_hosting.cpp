@@ -113,6 +113,11 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
         tell_of_bounce(mail, id, after, payment, refund, old);
       if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, payment, refund))
         continue;
+      // The verdict that this records had a mail of its own.
+      if (refund.origin == Refund::Origin::manual && earlier && payment.books &&
+          earlier->status == Order::PaymentStatus::refunded &&
+          other_refunds_of(after, payment) <= other_refunds_of(before, *earlier))
+        continue;
       MailRequest request{MailKind::refund, after.buyer, id.hex(), after.ticket.title,
                           refund.amount};
       if (refund.origin == Refund::Origin::manual && payment.books) request.by_operator = true;

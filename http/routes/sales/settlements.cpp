@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
@@ -60,6 +61,8 @@ void write_payment(JsonWriter& json, const Context& context, const OrderId& id,
   json.field("since", iso_time(payment.at));
   json.field("ageMs", context.market.now() - payment.at);
   json.key("amount").raw(to_decimal(order.total(), context.options.currency()));
+  if (const Money owed = unsent_debt(order, payment); owed != Money{})
+    write_money(json, "owed", owed, context.options.currency());
   json.field("currency", context.options.currency().code);
   json.field("userId", order.buyer.text);
   json.field("ticketId", order.ticket.id.hex());

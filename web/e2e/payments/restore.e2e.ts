@@ -469,12 +469,25 @@ test('the buyer of a lost order that was partly charged back is promised no card
   const restore = await shop.backUp();
   const lost = await Purchase.paid(shop, { buyer });
   await restore();
-  ledger.closeDispute(ledger.openDispute(lost.intent, 500), 'lost');
-  await recover(shop);
+  const dispute = ledger.openDispute(lost.intent, 500);
+  ledger.closeDispute(dispute, 'lost');
+  expect((await recover(shop)).output).toContain('15 usd of it is owed to the buyer');
   expect((await inbox.take(address, /^Order lost/)).text).toContain('the other 15.00 USD in another way');
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, owed: 15, refundStatus: 'failed' }]);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/payments/unsettled')).toMatchObject([{ amount: 20, owed: 15 }]);
   await shop.operator.ok('POST', `/api/admin/payments/${lost.intent.metadata.payment}/settle`, { orderId: lost.id, verdict: 'refunded', note: 'By bank transfer' });
-  expect(await buyer.ok('GET', `/api/orders/${lost.id}/payment`)).toMatchObject({ lost: true, refunded: 15, refundedInAnotherWay: 15, disputed: 5, owed: 0 });
+  const sale = () => buyer.ok('GET', `/api/orders/${lost.id}/payment`);
+  expect(await sale()).toMatchObject({ lost: true, refunded: 15, refundedInAnotherWay: 15, disputed: 5, owed: 0 });
+  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^15.00 USD .* in another way/);
+
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  await expect.poll(sale).toMatchObject({ disputed: 0 });
+  expect(await sale()).toMatchObject({ refundedInAnotherWay: 15 });
+  await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'pay', reason: 'The card takes refunds again' });
+  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^5.00 USD/);
+  await expect.poll(sale).toMatchObject({ refunded: 20, refundedInAnotherWay: 15, owed: 0 });
+  expect(lost.kept()).toBe(1500);
 });
 
 test('the buyer of a lost order whose dashboard refund had failed is told when the debt is paid', async () => {

@@ -46,8 +46,8 @@ function whyOwed({ refunds, disputes }: Sale): keyof ReturnType<typeof owedReaso
 export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: boolean }): ReactNode {
   const currency = useCurrency();
   const refunds = shownRefunds(sale);
-  // A payment that bought nothing has no refund record of that.
-  const paidOtherwise = refunds.some(({ inAnotherWay }) => inAnotherWay) ? undefined : sale.refundedInAnotherWay;
+  // A payment that bought nothing may have no refund record of that.
+  const paidOtherwise = refunds.reduce((rest, { inAnotherWay, amount }) => (inAnotherWay ? rest - amount : rest), sale.refundedInAnotherWay ?? 0);
   const voided = sale.items.filter(({ voidReason }) => voidReason !== undefined);
   const undone = sale.items.some(({ toReseller }) => toReseller)
     ? { title: t`The resale was undone`, body: t`Its payment went back, so the ticket returns to the reseller with a new code, unless it was used.` }
@@ -63,7 +63,7 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
           {reason && <p>{refundFailures()[reason] ?? reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}
-      {paidOtherwise !== undefined && (
+      {Math.round(paidOtherwise * 10 ** currency.decimals) > 0 && (
         <li data-status="succeeded">
           <strong>{`${refundStates().succeeded}: ${money(paidOtherwise, currency)}`}</strong>
           <p>{t`The shop paid this in another way, not to the card.`}</p>

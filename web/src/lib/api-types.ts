@@ -6058,7 +6058,10 @@ export interface components {
             since: string;
             /** Format: int64 */
             ageMs: number;
+            /** @description The whole payment. */
             amount: number;
+            /** @description What is owed to the buyer and not on its way, which the verdict `refunded` records as paid. Absent if it is 0. */
+            owed?: number;
             currency: string;
             userId: string;
             ticketId: components["schemas"]["Id"];

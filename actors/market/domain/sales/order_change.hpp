@@ -95,6 +95,9 @@ void observe_returns(OrderChange& change, const Order::Observe& observed);
 // The operator has returned what a failed refund left owed.
 [[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
                                                  const Order::OperatorSettled& verdict);
+// A verdict on a payment that bought nothing stands for whatever has not gone back otherwise. This
+// records that amount, which must come before a dispute or a failed refund changes the rest.
+void record_amount_of_verdict(OrderChange& change);
 // The call that notes their total, if the gateway does not have it yet.
 [[nodiscard]] std::optional<Order::GatewayCall> other_refunds_to_note(
     const Order::State& order, const Order::Payment& payment);

@@ -50,6 +50,14 @@ Order::Decision settle_owed_refund(const Order::State& order,
   return change.finish();
 }
 
+void record_amount_of_verdict(OrderChange& change) {
+  if (!change.payment().books) return;
+  Money unrecorded = other_refunds_of(change.order(), change.payment());
+  for (const Refund& refund : change.payment().refunds)
+    if (refund.origin == Refund::Origin::manual) unrecorded.minor -= refund.amount.minor;
+  if (unrecorded > Money{}) record_other_refund(change, unrecorded);
+}
+
 std::optional<Order::GatewayCall> other_refunds_to_note(const Order::State& order,
                                                         const Order::Payment& payment) {
   // The sandbox keeps no records.

@@ -28,6 +28,11 @@ std::int64_t returned_of(const Order::Payment& payment) {
   return accepted_refunds(payment).minor + sum_in(payment.disputes, Dispute::Status::lost);
 }
 
+std::int64_t returned_by_gateway(const Order::Payment& payment) {
+  const auto is_manual = [](const Refund& each) { return each.origin == Refund::Origin::manual; };
+  return returned_of(payment) - sum_of(payment.refunds, is_manual);
+}
+
 // A refund of Usher's that a restore has lost counts as the operator's.
 Refund unknown_refund(const OrderChange& change, const RefundReport& report) {
   Refund refund{.origin = Refund::Origin::dashboard, .amount = report.amount, .at = change.now()};
@@ -52,6 +57,8 @@ void observe_refund(OrderChange& change, const RefundReport& report, bool has_en
   if (known == refunds.end() && refunds.size() >= reported_records_max) return;
   Refund refund = known == refunds.end() ? unknown_refund(change, report) : *known;
   if (!refund.reference.empty() && report.status <= refund.status) return;
+  if (refund.status == Refund::Status::succeeded)
+    record_amount_of_verdict(change);  // it has failed
   refund.awaits_cover.reset();
   if (refund.reference.empty() && change.payment().books) refund.amount = report.amount;
   // A restored order may have planned the same refund in another way.
@@ -162,6 +169,7 @@ void observe_dispute(OrderChange& change, Dispute report) {
   if (known && !report.answer_by && !report.is_under_appeal.value_or(false))
     report.answer_by = known->answer_by;
   report.changed_at = change.now();
+  record_amount_of_verdict(change);
   change.record<Order::DisputeChanged>(std::move(report));
 }
 
@@ -170,10 +178,10 @@ void settle_late_money(OrderChange& change, std::int64_t returned_before) {
   const Order::Payment payment = change.payment();
   const bool is_refunded = payment.status == Order::PaymentStatus::refunded;
   // The operator's verdict has no refund record, and stands unless money has come back.
-  if (is_refunded && returned_of(payment) >= returned_before) return;
-  if (has_refund_in(payment, Refund::Status::requested) ||
-      has_refund_in(payment, Refund::Status::pending))
-    return;
+  if (is_refunded && returned_by_gateway(payment) >= returned_before) return;
+  const bool is_under_way = has_refund_in(payment, Refund::Status::requested) ||
+                            has_refund_in(payment, Refund::Status::pending);
+  if (is_under_way && !(is_refunded && payment.books)) return;
   if (returned_of(payment) >= change.order().total().minor)
     return change.run(Order::SettleRefund{payment.id, std::nullopt});
   if (payment.status == Order::PaymentStatus::refund_refused) return;
@@ -552,7 +560,7 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   }
   if (observed.endpoint == GatewayEndpoint::reverse_transfer)
     return observe_refused_reversal(change);
-  const std::int64_t returned_before = returned_of(change.payment());
+  const std::int64_t returned_before = returned_by_gateway(change.payment());
   if (const auto* listed = std::get_if<RefundsReport>(&report)) {
     observe_refunds(change, listed->refunds);
     if (listed->other_refunds)
