@@ -57,8 +57,8 @@ void observe_refund(OrderChange& change, const RefundReport& report, bool has_en
   if (known == refunds.end() && refunds.size() >= reported_records_max) return;
   Refund refund = known == refunds.end() ? unknown_refund(change, report) : *known;
   if (!refund.reference.empty() && report.status <= refund.status) return;
-  if (refund.status == Refund::Status::succeeded)
-    record_amount_of_verdict(change);  // it has failed
+  const bool has_come_back = refund.status == Refund::Status::succeeded;
+  if (has_come_back) record_amount_of_verdict(change);
   refund.awaits_cover.reset();
   if (refund.reference.empty() && change.payment().books) refund.amount = report.amount;
   // A restored order may have planned the same refund in another way.
@@ -177,7 +177,7 @@ void observe_dispute(OrderChange& change, Dispute report) {
 void settle_late_money(OrderChange& change, std::int64_t returned_before) {
   const Order::Payment payment = change.payment();
   const bool is_refunded = payment.status == Order::PaymentStatus::refunded;
-  // The operator's verdict has no refund record, and stands unless money has come back.
+  // The operator's verdict needs no refund record, and stands unless money has come back.
   if (is_refunded && returned_by_gateway(payment) >= returned_before) return;
   const bool is_under_way = has_refund_in(payment, Refund::Status::requested) ||
                             has_refund_in(payment, Refund::Status::pending);
