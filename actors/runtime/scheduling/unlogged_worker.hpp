@@ -5,6 +5,7 @@
 
 #include <caf/logger.hpp>
 #include <caf/policy/work_sharing.hpp>
+#include <caf/scheduler/coordinator.hpp>
 #include <caf/scheduler/worker.hpp>
 
 namespace usher {
