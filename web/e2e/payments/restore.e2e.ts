@@ -472,7 +472,7 @@ test('the buyer of a lost order that was partly charged back is promised no card
   const dispute = ledger.openDispute(lost.intent, 500);
   ledger.closeDispute(dispute, 'lost');
   expect((await recover(shop)).output).toContain('15 usd of it is owed to the buyer');
-  expect((await inbox.take(address, /^Order lost/)).text).toContain('the other 15.00 USD in another way');
+  expect((await inbox.take(address, /^Order lost/)).text).toContain('the remaining 15.00 USD in another way');
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, owed: 15, refundStatus: 'failed' }]);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/payments/unsettled')).toMatchObject([{ amount: 20, owed: 15 }]);
   await shop.operator.ok('POST', `/api/admin/payments/${lost.intent.metadata.payment}/settle`, { orderId: lost.id, verdict: 'refunded', note: 'By bank transfer' });
