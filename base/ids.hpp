@@ -1,5 +1,5 @@
 // Identities. An id is 96 bit and carries its slot, so that whoever holds an id knows the shard it
-// lives on without asking anybody (docs/glossary.md: slot, shard).
+// lives on without asking anybody (docs/internals/glossary.md: slot, shard).
 #pragma once
 
 #include <array>

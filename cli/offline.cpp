@@ -159,9 +159,9 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
   if (is_in(to, data))
     return fail("--to " + to.string() + ": must not be inside the data directory");
   if (why_not_alone(data))
-    return fail(
-        data.string() +
-        " belongs to a cluster; all nodes must be resharded together (see docs/cluster.md)");
+    return fail(data.string() +
+                " belongs to a cluster; all nodes must be resharded together (see "
+                "docs/operating/cluster.md)");
   const auto store = open_to_change<TicketShop>(data);  // so that no node starts on it meanwhile
   if (!store) return 1;
   JournalOptions of_shards;

@@ -4,7 +4,8 @@
 // by CoreConfig::seed: the same turns give the same bytes.
 //
 // Two cores exist: one for a node that is alone, one that is raft. The factory (factory.hpp) alone
-// knows which it made. What a caller must keep, and why each rule is there: docs/consensus.md.
+// knows which it made. What a caller must keep, and why each rule is there:
+// docs/internals/consensus.md.
 #pragma once
 
 #include <cstdint>
@@ -42,7 +43,7 @@ class ConsensusCore {
   //
   // One thread at a time, any thread. A process may have several cores, on several threads.
   // Does not wait for anything but, in a process with several, for another core's turn; some
-  // microseconds (docs/consensus.md has figures).
+  // microseconds (docs/internals/consensus.md has figures).
   // Does not return when the core has failed: on a mistake of the caller
   // (consensus/operations.hpp), or where raft finds that it was lied to, as by a disk that has lost
   // what was synced.

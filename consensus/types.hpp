@@ -14,8 +14,8 @@ namespace usher::consensus {
 using GroupNr = std::uint16_t;
 inline constexpr GroupNr every_group = 0xffff;  // no group has this number
 
-// One replica of one group, given out once and never again, on whatever node (docs/consensus.md).
-// 0: none.
+// One replica of one group, given out once and never again, on whatever node
+// (docs/internals/consensus.md). 0: none.
 using ReplicaId = std::uint64_t;
 
 using Index = std::uint64_t;   // of an entry in its group's log, from 1 on; 0: none

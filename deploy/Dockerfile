@@ -3,7 +3,7 @@
 #   docker run -p 127.0.0.1:3000:3000 -v usher-data:/var/lib/usher \
 #     -v usher-backups:/var/lib/usher.backups usher
 # For strangers: mount settings over /etc/usher/usher.toml, pass JWT_KEY and STRIPE_KEY with
-# --env-file, and add `serve --config ... --production` (docs/operations.md).
+# --env-file, and add `serve --config ... --production` (docs/operating/operations.md).
 #
 # The image installs the Debian package, whose dependencies are read from the program itself: no
 # list of libraries here can be out of date.

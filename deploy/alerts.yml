@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Each says what a person should do; docs/runbook.md has more. Names
+# Alert rules for Prometheus. Each says what a person should do; docs/operating/runbook.md has more. Names
 # and help texts of the metrics: GET /metrics.
 groups:
   - name: usher
@@ -9,7 +9,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is not responding"
-          action: "Check the end of its log for a full disk or a startup error: runbook.md covers both."
+          action: "Check the end of its log for a full disk or a startup error: docs/operating/runbook.md covers both."
       - alert: UsherDiskFills
         expr: usher_disk_free_bytes / usher_disk_bytes < 0.1
         for: 10m
@@ -22,7 +22,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} can't read a part of its data"
-          action: "Its log names the file: runbook.md, Repair damaged data."
+          action: "Its log names the file: docs/operating/runbook.md, Repair damaged data."
       - alert: UsherCertificateEnds
         expr: usher_certificate_ends_seconds > 0 and usher_certificate_ends_seconds - time() < 7 * 86400
         labels: {severity: page}
@@ -92,13 +92,13 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} events of the subscription {{ $labels.subscription }} of {{ $labels.service }} are dead letters"
-          action: "Fix the service, then redeliver them from the control room or through the API (docs/events.md)."
+          action: "Fix the service, then redeliver them from the control room or through the API (docs/reference/events.md)."
       - alert: UsherPaymentUnsettled
         expr: usher_oldest_unsettled_payment_seconds > 3600
         labels: {severity: page}
         annotations:
           summary: "A payment on {{ $labels.instance }} has had no outcome for {{ $value | humanizeDuration }}"
-          action: "`usher payments` lists it. Look it up in the gateway's dashboard and record the outcome with `usher settle` (docs/runbook.md)."
+          action: "`usher payments` lists it. Look it up in the gateway's dashboard and record the outcome with `usher settle` (docs/operating/runbook.md)."
       - alert: UsherGatewayMisconfigured
         expr: increase(usher_gateway_misconfigured_total[10m]) > 0
         labels: {severity: page}
@@ -122,7 +122,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The latest reconciliation, on {{ $labels.instance }}, found differences"
-          action: "`usher payments reconcile` lists them (docs/payments.md)."
+          action: "`usher payments reconcile` lists them (docs/reference/payments.md)."
       - alert: UsherReconciliationFails
         expr: increase(usher_reconcile_failures_total[2h]) > 2
         labels: {severity: ticket}
@@ -249,7 +249,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value | humanize }} connections and requests a second"
           action: "If one client is being throttled, no action is needed. Otherwise find which limit in config/usher.toml is reached."
-      # In a cluster (docs/cluster.md).
+      # In a cluster (docs/operating/cluster.md).
       - alert: UsherLinkDown
         expr: usher_link_up == 0
         for: 2m
@@ -284,7 +284,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} has found records that differ between replicas, are unreadable, or do not match its derived data"
-          action: "Its log names the shard and the nodes: runbook.md, Symptoms."
+          action: "Its log names the shard and the nodes: docs/operating/runbook.md, Symptoms."
       - alert: UsherNoLeader
         expr: usher_shards_without_leader > 0
         for: 1m
@@ -312,7 +312,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The cluster of {{ $labels.instance }} would lose quorum without one of its zones"
-          action: "`usher cluster status` names the zone. Spread the nodes over three zones: cluster.md, Zones."
+          action: "`usher cluster status` names the zone. Spread the nodes over three zones: docs/operating/cluster.md, Zones."
       - alert: UsherLeadsMove
         expr: increase(usher_shards_deposed_total[15m]) > 3 * usher_shards
         labels: {severity: ticket}

@@ -1,6 +1,6 @@
 // The journal: every fact, append only, and what is derived from the facts in the same batch.
 // Knows records of bytes, streams, versions and epochs; knows no ticket and no actor.
-// docs/journal_format.md is the specification of what it writes.
+// docs/internals/journal_format.md is the specification of what it writes.
 //
 // Each shard is a log of entries: one for all that a turn appends to it, and one that begins an
 // epoch. A turn goes three steps: prepare() says what its appends come to, log() makes that

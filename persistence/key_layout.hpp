@@ -2,7 +2,7 @@
 // of bytes is the order of numbers; the shard comes first, so that a shard is one range of each
 // family, except in the views, whose lists are ranges over all shards; names are length-prefixed,
 // so that no name is the beginning of another's keys.
-// Specified in docs/journal_format.md.
+// Specified in docs/internals/journal_format.md.
 #pragma once
 
 #include <algorithm>

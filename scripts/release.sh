@@ -48,7 +48,7 @@ step_deploy() {
 }
 
 last_release() {  # prints the newest commit in the manual's table of releases
-  sed -nE 's/^\| [0-9.]+ \| ([0-9a-f]{7,40}) \|.*/\1/p' docs/upgrading.md | tail -n 1
+  sed -nE 's/^\| [0-9.]+ \| ([0-9a-f]{7,40}) \|.*/\1/p' docs/operating/upgrading.md | tail -n 1
 }
 
 build_last_release() {  # sets USHER_FORMER

@@ -102,7 +102,7 @@ DataDirectory look_at(const fs::path& data, StoreExpected expected, bool has_pee
   if (has_peers)
     return {true, missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
                       ", restart the node, and run `usher cluster replace` against another node, "
-                      "or `usher cluster add` if this one was removed (docs/cluster.md)"};
+                      "or `usher cluster add` if this one was removed (docs/operating/cluster.md)"};
   return {true, missing + ". Is the disk mounted? `usher restore` recreates the directory from a " +
                     "backup; to start an empty market, " + to_go_on};
 }

@@ -202,7 +202,7 @@ tl::expected<OpenShop, std::string> open_shop(Checked& checked, const Clock& clo
   if (*hundredths && !std::exchange(config.payments.hundredths, true))
     log::warn(
         "this data directory stores prices in hundredths, as release 0.1.0 did; continuing with "
-        "payments.hundredths = true (see docs/upgrading.md)",
+        "payments.hundredths = true (see docs/operating/upgrading.md)",
         {{"currency", config.payments.currency}});
   JournalOptions options;
   options.shard_count = static_cast<ShardNumber>(config.journal.shard_count);

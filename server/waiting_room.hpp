@@ -1,5 +1,5 @@
-// What a node answers while it waits to be added to a cluster (docs/cluster.md): it is alive, and
-// not ready. Nothing else of it is there yet.
+// What a node answers while it waits to be added to a cluster (docs/operating/cluster.md): it is
+// alive, and not ready. Nothing else of it is there yet.
 #pragma once
 
 #include <memory>

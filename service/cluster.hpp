@@ -1,6 +1,6 @@
 // A node's part in a cluster, whatever application it runs: which place it has, its core of
-// consensus, its links to the others, and how it comes to take part. docs/cluster.md is what an
-// operator reads of it.
+// consensus, its links to the others, and how it comes to take part. docs/operating/cluster.md is
+// what an operator reads of it.
 #pragma once
 
 #include <array>

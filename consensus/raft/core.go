@@ -1,5 +1,5 @@
 // Consensus core: etcd/raft behind three C functions. Bytes in, bytes out, nothing calls back.
-// It knows terms, indexes and membership, never a payload. core.h describes the bytes, docs/consensus.md
+// It knows terms, indexes and membership, never a payload. core.h describes the bytes, docs/internals/consensus.md
 // says what this adds to the library.
 package main
 

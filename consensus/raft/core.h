@@ -14,7 +14,7 @@
 //          until a ready (kind 1) names their (index, term), or the group's next ready does not.
 //
 // Members, senders, receivers, leaders and votes are replica ids: not 0, one for each replica of each
-// group, and never used again (docs/consensus.md). The core knows no nodes. Inputs are trusted but
+// group, and never used again (docs/internals/consensus.md). The core knows no nodes. Inputs are trusted but
 // for the link: consensus/message.hpp checks a message before it comes here.
 #pragma once
 #include <stddef.h>

@@ -1,5 +1,5 @@
 # A shell at the disk of a node that does not run: for `usher restore`, `rebuild` and `verify`
-# (docs/deployment.md). In production, name your image here.
+# (docs/operating/deployment.md). In production, name your image here.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,4 +1,5 @@
-// What the blog answers over HTTP, on one origin (docs/your-own-application.md has the contract).
+// What the blog answers over HTTP, on one origin (docs/guides/your-own-application.md has the
+// contract).
 #pragma once
 
 #include <memory>

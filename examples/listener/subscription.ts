@@ -1,4 +1,4 @@
-// A subscription of Usher (docs/events.md) as a loop over its events. To be copied.
+// A subscription of Usher (docs/reference/events.md) as a loop over its events. To be copied.
 export interface Message<Data> {
   data: Data;
   ack(): void; // without it the event comes again

@@ -1,7 +1,7 @@
 // usher-nats: publishes what happens in the shop to a stream of NATS JetStream, for those who have
-// a broker. It is a member of a subscription (docs/events.md), so its place is kept by the shop:
-// who kills it, or the broker, or the shop, makes it publish again what was not acknowledged, and
-// leaves nothing out. Start two, and they share the work.
+// a broker. It is a member of a subscription (docs/reference/events.md), so its place is kept by
+// the shop: who kills it, or the broker, or the shop, makes it publish again what was not
+// acknowledged, and leaves nothing out. Start two, and they share the work.
 //
 //   USHER_TOKEN=usher_... usher-nats --shop http://127.0.0.1:3000 --nats nats://127.0.0.1:4222
 //

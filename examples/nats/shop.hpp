@@ -1,5 +1,5 @@
 // The shop, as the bridge sees it: a subscription of which it is a member, over HTTP
-// (docs/events.md). Every call may throw a Fault or Hopeless. One thread.
+// (docs/reference/events.md). Every call may throw a Fault or Hopeless. One thread.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // The session versions of accounts, as far as they were looked up or heard of lately: a sign-out
-// makes its account's version grow, and tokens from before that have ended (docs/security.md). Any
-// thread.
+// makes its account's version grow, and tokens from before that have ended
+// (docs/operating/security.md). Any thread.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // The rules of request bodies, with the texts that clients show. One complaint for each broken
-// rule, in the order of docs/api.md.
+// rule, in the order of docs/reference/api.md.
 #pragma once
 
 #include <array>

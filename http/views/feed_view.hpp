@@ -1,4 +1,4 @@
-// The market's feed as the public events of docs/api.md: subject, JSON, and who may
+// The market's feed as the public events of docs/reference/api.md: subject, JSON, and who may
 // see them.
 #pragma once
 

@@ -1,5 +1,5 @@
-// A record <-> the bytes it has on disk and on the wire. Specified in docs/journal_format.md; once
-// written, a form is read for ever.
+// A record <-> the bytes it has on disk and on the wire. Specified in
+// docs/internals/journal_format.md; once written, a form is read for ever.
 #pragma once
 
 #include <string>

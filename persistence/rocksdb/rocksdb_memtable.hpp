@@ -2,7 +2,7 @@
 //
 // Debian builds RocksDB with its assertions, and those of the skip list compare keys once more
 // behind each insert. Each comparison went through two virtual calls, a counter of the thread and
-// memcmp. docs/performance.md has the gain.
+// memcmp. docs/operating/performance.md has the gain.
 #pragma once
 
 #include <rocksdb/memtablerep.h>

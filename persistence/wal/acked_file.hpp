@@ -2,8 +2,8 @@
 // slots that are written in turn, each with its own checksum and its own page, so that a torn write
 // leaves the other. By it a start can tell a torn tail (cut it) from lost acknowledged records
 // (refuse). Exact after kill -9, because the page cache survives; after a power cut at most
-// `sync_interval` behind, because it costs no fsync of its own. docs/journal_format.md has the
-// bytes.
+// `sync_interval` behind, because it costs no fsync of its own. docs/internals/journal_format.md
+// has the bytes.
 #pragma once
 
 #include <chrono>

@@ -1,5 +1,5 @@
 // The tombstones of a partial store, and the keys that a purge deletes.
-// See "Partial stores" in docs/journal_format.md.
+// See "Partial stores" in docs/internals/journal_format.md.
 #pragma once
 
 #include <array>

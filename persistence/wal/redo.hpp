@@ -8,7 +8,7 @@
 // shards it is about. The sync of a node that is alone commits the turn; else the record is a
 // proposal, whose entries wait. (A record of changes that belong to no shard's log is the third
 // form.)
-// docs/journal_format.md has the bytes.
+// docs/internals/journal_format.md has the bytes.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The blog's contract, against its real executable over HTTP (docs/your-own-application.md).
+// The blog's contract, against its real executable over HTTP (docs/guides/your-own-application.md).
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -147,7 +147,7 @@ TEST_CASE("damaged additions are refused, or are the only encoding of another va
   CHECK(refused > 1'000);
 }
 
-TEST_CASE("additions have the bytes of docs/payload_format.md, and no others") {
+TEST_CASE("additions have the bytes of docs/internals/payload_format.md, and no others") {
   CHECK(to_hex(write_versioned_state(v14::Part{"A"})) == "010141");
   CHECK(to_hex(write_versioned_state(v14::Part{"A", {}, 18U})) == "8104020200120141");
   for (const std::string_view hex : {

@@ -25,7 +25,7 @@ def without_tokens(mails):
     return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
 
 
-# Wrong results of a release that docs/upgrading.md lists. Each request must now get the response
+# Wrong results of a release that docs/operating/upgrading.md lists. Each request must now get the response
 # that was recorded for another one.
 CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$show_draft")
              for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}

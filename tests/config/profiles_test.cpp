@@ -80,8 +80,9 @@ TEST_CASE("a setting that a document names is there") {
   std::set<std::string> sections;
   for (const Setting& setting : settings()) sections.insert(setting.section);
   std::set<std::string> documents{folder + "../README.md"};
-  for (const auto& entry : std::filesystem::directory_iterator{folder + "../docs"})
-    if (entry.path().extension() == ".md") documents.insert(entry.path().string());
+  for (const char* part : {"", "guides", "operating", "reference", "internals"})
+    for (const auto& entry : std::filesystem::directory_iterator{folder + "../docs/" + part})
+      if (entry.path().extension() == ".md") documents.insert(entry.path().string());
   const std::regex key{R"(`(?:--set )?(\w+)\.(\w+))"};
   int named = 0;
   for (const std::string& document : documents) {

@@ -1,4 +1,4 @@
-# The core of consensus: unit tests, and a simulated cluster of cores (docs/testing.md). What needs
+# The core of consensus: unit tests, and a simulated cluster of cores (docs/internals/testing.md). What needs
 # raft's library is left out where it can't be built.
 add_library(usher_consensus_simulation STATIC campaign.cpp cluster.cpp node.cpp scenes.cpp
             weather.cpp)

@@ -65,7 +65,7 @@ struct Replica {  // that a node's core has open
   std::map<ReplicaId, Progress::Peer> progress;
 };
 
-// Does what docs/consensus.md asks of a caller.
+// Does what docs/internals/consensus.md asks of a caller.
 class Node {
  public:
   Node(Cluster& cluster, int nr);

@@ -1,5 +1,5 @@
 // usher-consensus-sim: runs seeds of a cluster of consensus cores, and replays one
-// (docs/testing.md).
+// (docs/internals/testing.md).
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <thread>

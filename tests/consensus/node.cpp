@@ -1,5 +1,5 @@
-// The caller of the core, as docs/consensus.md asks for: what the product's replicator does with
-// RocksDB and links, this does with toys.
+// The caller of the core, as docs/internals/consensus.md asks for: what the product's replicator
+// does with RocksDB and links, this does with toys.
 #include <algorithm>
 #include <utility>
 

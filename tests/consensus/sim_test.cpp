@@ -1,5 +1,5 @@
-// Clusters of cores by seed (docs/testing.md): nothing acknowledged is lost, terms have one leader,
-// logs match, and all heals. In a program that has not loaded the library, as it forks.
+// Clusters of cores by seed (docs/internals/testing.md): nothing acknowledged is lost, terms have
+// one leader, logs match, and all heals. In a program that has not loaded the library, as it forks.
 #include <doctest/doctest.h>
 
 #include "tests/consensus/campaign.hpp"

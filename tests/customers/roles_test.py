@@ -15,7 +15,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "routes"))
 from operations import TEXT, blocks  # noqa: E402
 
 ROLES = ["owner", "manager", "editor", "box_office", "door"]
-# The table in docs/organisations.md.
+# The table in docs/reference/organisations.md.
 SEE = set(ROLES)
 ADMIT = SEE - {"editor"}
 SALES = SEE - {"door"}

@@ -52,14 +52,14 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "a has found records that differ between replicas, are unreadable, or do not match its derived data"
-              action: "Its log names the shard and the nodes: runbook.md, Symptoms."
+              action: "Its log names the shard and the nodes: docs/operating/runbook.md, Symptoms."
       - eval_time: 6m
         alertname: UsherDataUnreadable
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "a can't read a part of its data"
-              action: "Its log names the file: runbook.md, Repair damaged data."
+              action: "Its log names the file: docs/operating/runbook.md, Repair damaged data."
       - eval_time: 20m
         alertname: UsherNoLeader
         exp_alerts:
@@ -94,7 +94,7 @@ tests:
           - exp_labels: {instance: a, service: orders, subscription: replica, severity: ticket}
             exp_annotations:
               summary: "2 events of the subscription replica of orders are dead letters"
-              action: "Fix the service, then redeliver them from the control room or through the API (docs/events.md)."
+              action: "Fix the service, then redeliver them from the control room or through the API (docs/reference/events.md)."
       - eval_time: 20m
         alertname: UsherLinkDown
         exp_alerts:
@@ -108,7 +108,7 @@ tests:
           - exp_labels: {job: usher, instance: a, severity: page}
             exp_annotations:
               summary: "a is not responding"
-              action: "Check the end of its log for a full disk or a startup error: runbook.md covers both."
+              action: "Check the end of its log for a full disk or a startup error: docs/operating/runbook.md covers both."
       - eval_time: 20m
         alertname: UsherRemindersOverdue
         exp_alerts:
@@ -170,7 +170,7 @@ tests:
           - exp_labels: {job: usher, instance: a, severity: ticket}
             exp_annotations:
               summary: "The cluster of a would lose quorum without one of its zones"
-              action: "`usher cluster status` names the zone. Spread the nodes over three zones: cluster.md, Zones."
+              action: "`usher cluster status` names the zone. Spread the nodes over three zones: docs/operating/cluster.md, Zones."
 
   # One of three is away, one of five, and none of two.
   - interval: 1m
@@ -316,7 +316,7 @@ tests:
           - exp_labels: {severity: page, instance: a}
             exp_annotations:
               summary: "The latest reconciliation, on a, found differences"
-              action: "`usher payments reconcile` lists them (docs/payments.md)."
+              action: "`usher payments reconcile` lists them (docs/reference/payments.md)."
       - {eval_time: 4m, alertname: UsherReconciliationFails, exp_alerts: []}
       - eval_time: 10m
         alertname: UsherReconciliationFails

@@ -262,7 +262,7 @@ def test_metrics(binary, folder, _):
     else:
         print("without the core of a cluster here: its metrics are not looked for")
     there = {re.match(r"[a-z0-9_]+", line).group(0) for line in lines}
-    for file in ["deploy/alerts.yml", "deploy/grafana.json", "docs/metrics.md", "docs/runbook.md"]:
+    for file in ["deploy/alerts.yml", "deploy/grafana.json", "docs/reference/metrics.md", "docs/operating/runbook.md"]:
         for name in sorted(names_in((SOURCE / file).read_text())):
             if IN_CLUSTERS.match(name) and not has_core:
                 continue
@@ -417,7 +417,7 @@ def make_package(build, folder):
 FILES = ["./usr/bin/usher", "./lib/systemd/system/usher.service",
          "./lib/systemd/system/usher.socket", "./etc/usher/production.toml",
          "./etc/usher/environment", "./usr/share/man/man1/usher.1",
-         "./usr/share/bash-completion/completions/usher", "./usr/share/doc/usher/operations.md",
+         "./usr/share/bash-completion/completions/usher", "./usr/share/doc/usher/operating/operations.md",
          "./usr/share/doc/usher/usher.toml", "./usr/share/doc/usher/examples/nginx.conf"]
 
 

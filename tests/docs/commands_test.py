@@ -75,12 +75,12 @@ def scenarios():
     for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
                  "codes.md", "box-office.md", "invoices.md", "audience.md",
                  "productions.md", "pictures.md", "guests.md"]:
-        yield page, node + examples("shows.md") + examples(page)
-    yield "archive.md", examples("archive.md")
-    start, *steps = blocks((ROOT / "docs/ledger.md").read_text(encoding="utf-8"))
+        yield page, node + examples("reference/shows.md") + examples(f"reference/{page}")
+    yield "archive.md", examples("operating/archive.md")
+    start, *steps = blocks((ROOT / "docs/reference/ledger.md").read_text(encoding="utf-8"))
     yield "ledger.md", node.replace(run, start.strip()) + "".join(steps)
 
-    runbook = (ROOT / "docs/runbook.md").read_text(encoding="utf-8")
+    runbook = (ROOT / "docs/operating/runbook.md").read_text(encoding="utf-8")
     introduction, *sections = runbook.split("\n## ")
     shop = (f"{cluster} --port 3001 &\ncluster_ready\n" + purchase.replace(":3000", ":3001")
             + "".join(blocks(introduction)))

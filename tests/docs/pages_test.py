@@ -39,7 +39,7 @@ class Manual(unittest.TestCase):
     pages = sorted(files(".md"))
 
     def test_no_page_exceeds_20_kb(self):
-        self.assertIn(ROOT / "docs/runbook.md", self.pages)
+        self.assertIn(ROOT / "docs/operating/runbook.md", self.pages)
         self.assertEqual([page for page in self.pages if page.stat().st_size > PAGE_BYTES_MAX], [])
 
     def test_links_lead_to_files_and_headings(self):
@@ -61,7 +61,7 @@ class Manual(unittest.TestCase):
     def test_the_blog_includes_only_the_headers_listed_for_applications(self):
         listed = set()
         for folder, names in re.findall(r"(?m)^\| `([\w/]+)` \| `(.*\.hpp)` \|",
-                                        prose(ROOT / "docs/your-own-application.md")):
+                                        prose(ROOT / "docs/guides/your-own-application.md")):
             for name in names.split("`, `"):
                 headers = set((ROOT / folder).glob(name.removeprefix(f"{folder}/")))
                 self.assertTrue(headers, f"{folder}/{name}")
@@ -72,7 +72,7 @@ class Manual(unittest.TestCase):
         self.assertEqual(included - listed, set())
 
     def test_alerts_cite_existing_headings(self):
-        cited = re.findall(r"(\w+\.md), ([^.]+)\.", prose(ROOT / "deploy/alerts.yml"))
+        cited = re.findall(r"docs/([\w/]+\.md), ([^.]+)\.", prose(ROOT / "deploy/alerts.yml"))
         self.assertTrue(cited)
         for page, heading in cited:
             self.assertIn(heading, headings(ROOT / "docs" / page))
@@ -81,7 +81,7 @@ class Manual(unittest.TestCase):
         sources = [file for file in files(".cpp", ".hpp", "alerts.yml")
                    if not file.is_relative_to(ROOT / "tests")]
         text = re.sub(rb'"\s+"', b"", b"".join(file.read_bytes() for file in sources))
-        quoted = re.findall(r"(?m)^\| `([^`]+)`", prose(ROOT / "docs/runbook.md"))
+        quoted = re.findall(r"(?m)^\| `([^`]+)`", prose(ROOT / "docs/operating/runbook.md"))
         self.assertTrue(quoted)
         self.assertEqual([message for message in quoted if message.encode() not in text], [])
 

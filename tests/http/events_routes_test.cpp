@@ -1,4 +1,4 @@
-// docs/api.md: the events, who sees them, and the two ways to read them.
+// docs/reference/api.md: the events, who sees them, and the two ways to read them.
 #include "http/views/feed_view.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/feed_names.hpp"

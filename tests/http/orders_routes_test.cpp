@@ -1,4 +1,4 @@
-// docs/api.md, orders.
+// docs/reference/api.md, orders.
 #include "tests/support/api_client.hpp"
 
 namespace orders_routes_test {

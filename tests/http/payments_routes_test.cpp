@@ -1,4 +1,4 @@
-// docs/api.md, payments.
+// docs/reference/api.md, payments.
 #include <fstream>
 #include <regex>
 #include <set>

@@ -1,4 +1,4 @@
-// docs/api.md, tickets.
+// docs/reference/api.md, tickets.
 #include <asio/co_spawn.hpp>
 #include <asio/io_context.hpp>
 

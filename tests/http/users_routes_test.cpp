@@ -1,4 +1,4 @@
-// docs/api.md, accounts.
+// docs/reference/api.md, accounts.
 #include "tests/support/api_client.hpp"
 
 namespace users_routes_test {

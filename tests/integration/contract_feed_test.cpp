@@ -1,4 +1,4 @@
-// docs/api.md, events: subjects, audiences, polling, and streams
+// docs/reference/api.md, events: subjects, audiences, polling, and streams
 // with replay.
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// docs/api.md: errors, caches, paths, health, the
+// docs/reference/api.md: errors, caches, paths, health, the
 // operator's door.
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// docs/api.md, orders and payments, by HTTP.
+// docs/reference/api.md, orders and payments, by HTTP.
 #include <doctest/doctest.h>
 
 #include <ctime>

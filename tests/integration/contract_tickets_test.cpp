@@ -1,4 +1,4 @@
-// docs/api.md, tickets, by HTTP.
+// docs/reference/api.md, tickets, by HTTP.
 #include <doctest/doctest.h>
 
 #include <cctype>

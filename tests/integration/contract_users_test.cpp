@@ -1,4 +1,4 @@
-// docs/api.md, accounts and sessions, by HTTP.
+// docs/reference/api.md, accounts and sessions, by HTTP.
 #include <doctest/doctest.h>
 
 #include "tests/integration/support/contract_server.hpp"

@@ -1,5 +1,6 @@
 // What attackers try against the real binary. The rules are tested where they are written
-// (docs/security.md names the tests); here: that they hold when everything is put together.
+// (docs/operating/security.md names the tests); here: that they hold when everything is put
+// together.
 #include <arpa/inet.h>
 #include <doctest/doctest.h>
 #include <netinet/in.h>

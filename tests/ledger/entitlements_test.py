@@ -1,6 +1,6 @@
 """Who has the ticket and who has the money after resales, refunds and chargebacks.
 
-Ann buys at 100 and resells to Ben. The results are those of the table in docs/ledger.md.
+Ann buys at 100 and resells to Ben. The results are those of the table in docs/reference/ledger.md.
 """
 import unittest
 

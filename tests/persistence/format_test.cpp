@@ -1,6 +1,6 @@
-// The bytes are those of docs/journal_format.md, whose examples are read and compared here. When
-// one of these fails, data directories that exist can't be read any more: change the format version
-// or the record's form ("Format evolution" there), not the example.
+// The bytes are those of docs/internals/journal_format.md, whose examples are read and compared
+// here. When one of these fails, data directories that exist can't be read any more: change the
+// format version or the record's form ("Format evolution" there), not the example.
 #include <doctest/doctest.h>
 
 #include <fstream>
@@ -26,7 +26,7 @@ std::string bytes_of(const std::string& hex) {
 
 // The lines between "```text <name>" and the next "```".
 std::vector<std::string> block(const std::string& name) {
-  std::ifstream file{usher::testing::source_folder() / "docs/journal_format.md"};
+  std::ifstream file{usher::testing::source_folder() / "docs/internals/journal_format.md"};
   REQUIRE(file);
   std::vector<std::string> lines;
   std::string line;

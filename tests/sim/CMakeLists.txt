@@ -1,4 +1,4 @@
-# The deterministic simulation: docs/testing.md. The machine that it runs on knows no application.
+# The deterministic simulation: docs/internals/testing.md. The machine that it runs on knows no application.
 add_library(usher_sim_world STATIC names.cpp world.cpp)
 target_link_libraries(usher_sim_world PUBLIC usher_runtime usher_explore)
 add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.cpp

@@ -589,7 +589,7 @@ class ClusterSimulation {
     }
   }
 
-  // As in the restore of docs/runbook.md: a new cluster, of another size, and nobody is lost.
+  // As in docs/operating/recovery.md: a new cluster, of another size, and nobody is lost.
   void try_out(const Backup& backup) {
     Plan plan;
     plan.seed = dice_.bits();

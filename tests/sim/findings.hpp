@@ -7,7 +7,7 @@
 namespace usher::sim {
 
 struct Finding {
-  std::string check;  // the promise, "P1" to "P8", or "reads"; see docs/testing.md
+  std::string check;  // the promise, "P1" to "P8", or "reads"; see docs/internals/testing.md
   std::string what;
 };
 

@@ -1,4 +1,5 @@
-// usher-sim: runs seeds of the deterministic simulation, and replays one (docs/testing.md).
+// usher-sim: runs seeds of the deterministic simulation, and replays one
+// (docs/internals/testing.md).
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>

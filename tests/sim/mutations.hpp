@@ -1,7 +1,7 @@
 // Defects that the simulator's tests switch on, one at a time, to show that it would find them
-// (docs/testing.md). The product has no hook for them: a mutant sits between the actors and the
-// messages that they get, and between the node and its payment gateway. What a defect of an actor
-// would make of a message, the mutant makes of it.
+// (docs/internals/testing.md). The product has no hook for them: a mutant sits between the actors
+// and the messages that they get, and between the node and its payment gateway. What a defect of an
+// actor would make of a message, the mutant makes of it.
 #pragma once
 
 #include <caf/actor.hpp>

@@ -1,7 +1,8 @@
 // Those who run a simulated cluster, all day long: they add, drain, remove, kill, replace and
 // upgrade nodes, move leads, take backups, and try these in new clusters; several things at a time,
-// and in any weather. They go by docs/cluster.md, and what they say is taken or refused by the
-// product's rules. Whatever they have begun has to end: it is done, or was refused with a reason.
+// and in any weather. They go by docs/operating/cluster.md, and what they say is taken or refused
+// by the product's rules. Whatever they have begun has to end: it is done, or was refused with a
+// reason.
 #pragma once
 
 #include <array>

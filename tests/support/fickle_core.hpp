@@ -3,8 +3,8 @@
 // rest, and gives the lead back in a higher term. To the node it is as raft would be among three;
 // what the others hold is all in FickleCluster, which outlives the node's crashes.
 //
-// It keeps the rules that raft keeps (docs/consensus.md), so whatever an application sees go wrong
-// over it is the runtime's fault, or the test's.
+// It keeps the rules that raft keeps (docs/internals/consensus.md), so whatever an application sees
+// go wrong over it is the runtime's fault, or the test's.
 #pragma once
 
 #include <algorithm>

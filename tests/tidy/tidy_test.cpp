@@ -102,8 +102,10 @@ TEST_CASE("every metric is documented, and every documented one is there") {
         file.path == "http/front/metrics.cpp")
       sources.push_back(file);
   REQUIRE(sources.size() >= 3);
+  REQUIRE(all_paths().contains("docs/reference/metrics.md"));
   check_all([&](const File& file) {
-    return file.path == "docs/metrics.md" ? undocumented_metrics(file, sources) : Offences{};
+    return file.path == "docs/reference/metrics.md" ? undocumented_metrics(file, sources)
+                                                    : Offences{};
   });
 }
 

@@ -18,7 +18,7 @@ import { chooseSeats, chooseShow, enterInvoiceDetails, enterTwelveNights, fill, 
 const prices = { 'Parkett vorne': 3490, 'Parkett mitte': 2850, 'Parkett hinten': 1990, 'Balkon vorne': 2400, 'Balkon hinten': 1450 };
 const [tax_percent, booking_fee, members_percent_off, resale_price, commission_percent] = [7, 150, 20, 2590, 5];
 
-// What follows from it, by the rules of docs/invoices.md and docs/ledger.md.
+// What follows from it, by the rules of docs/reference/invoices.md and docs/reference/ledger.md.
 const taxIn = (total: number): number => Math.round((total * tax_percent) / (100 + tax_percent));
 const commissionOn = (total: number): number => Math.floor((total * commission_percent) / 100);
 const members_discount = (prices['Parkett vorne'] * members_percent_off) / 100;

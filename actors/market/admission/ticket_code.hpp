@@ -1,4 +1,4 @@
-// The text in a ticket's QR code (docs/tickets.md), and the secrets of staff links.
+// The text in a ticket's QR code (docs/reference/tickets.md), and the secrets of staff links.
 #pragma once
 
 #include <array>

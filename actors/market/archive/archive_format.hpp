@@ -1,4 +1,4 @@
-// The objects of an archive, as bytes. docs/archive.md specifies them. Pure.
+// The objects of an archive, as bytes. docs/operating/archive.md specifies them. Pure.
 //
 // A chain holds one history of a shop from its first record, in numbered segments that are written
 // once. Its head says how far it has come.

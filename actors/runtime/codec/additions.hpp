@@ -1,5 +1,5 @@
 // The additions of a value: the contents of its AddedFields, at any depth, addressed by position.
-// docs/journal_format.md specifies the bytes.
+// docs/internals/journal_format.md specifies the bytes.
 #pragma once
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // How codecs write a value: each type lists its fields once, and that list both writes and reads
 // them, so the two cannot differ. The lists in the aggregates' files are the specification of the
-// payloads; docs/journal_format.md has the forms of integers and texts.
+// payloads; docs/internals/journal_format.md has the forms of integers and texts.
 //
 //   static auto fields(As<Ticket::Hold> auto& x) { return std::tie(x.order, x.deadline, x.sold); }
 //

@@ -8,7 +8,7 @@
 // are here. Of many records the first ones are written to the disk meanwhile
 // (persistence/journal/copied_parts.hpp), so that a copy takes as little memory as any other,
 // however large its shard is. The fate of each offer must be told to the core that made it
-// (docs/consensus.md, rule 5), so a copy that nobody speaks of any more counts as failed.
+// (docs/internals/consensus.md, rule 5), so a copy that nobody speaks of any more counts as failed.
 //
 // Belongs to a replicator. One thread.
 #pragma once

@@ -18,8 +18,8 @@
 //
 // Among other nodes a replicator also speaks with theirs (replica_frames.hpp), and syncs run beside
 // it: while one does, nothing is proposed, but what others say is heard, heartbeats are answered
-// and reads go on (docs/consensus.md, rules 1 and 12). Which core runs is the factory's to know
-// (consensus/factory.hpp).
+// and reads go on (docs/internals/consensus.md, rules 1 and 12). Which core runs is the factory's
+// to know (consensus/factory.hpp).
 //
 // One thread at a time: who starts the node, then the journal actor.
 #pragma once

@@ -1,5 +1,5 @@
 // Partial replication: leader reports, routing, and opening and dropping this node's replicas.
-// docs/replication.md describes a move.
+// docs/internals/replication.md describes a move.
 #include <algorithm>
 #include <utility>
 

@@ -111,8 +111,8 @@ void Rounds::on_applied(ShardNumber number, LogIndex index) {
   finish_fences();
 }
 
-// A core may never answer (docs/consensus.md, rule 13). The round stays the same: where the way is
-// long, the answer to the first question comes behind the second.
+// A core may never answer (docs/internals/consensus.md, rule 13). The round stays the same: where
+// the way is long, the answer to the first question comes behind the second.
 void Rounds::ask_again() {
   for (ShardNumber number = 0; number < count(); ++number) {
     Shard& shard = shards_[number];

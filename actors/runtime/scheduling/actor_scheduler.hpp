@@ -79,7 +79,7 @@ class QuietClock final : public caf::detail::thread_safe_actor_clock {
 
 // One queue for all workers: CAF's default, work stealing, polls when idle, which costs a core that
 // the journal and the front need, and its sleeps delay a message by 50 us and more
-// (docs/performance.md).
+// (docs/operating/performance.md).
 class ActorScheduler final : public caf::scheduler::coordinator<UnloggedSharing> {
  public:
   using coordinator::coordinator;

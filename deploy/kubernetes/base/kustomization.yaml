@@ -1,5 +1,5 @@
 # Three nodes that are one shop. Not for itself: ../kind is for a laptop, ../production for strangers
-# (docs/deployment.md).
+# (docs/operating/deployment.md).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

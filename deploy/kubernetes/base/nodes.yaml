@@ -4,15 +4,15 @@ metadata:
   name: usher
 spec:
   # Those that found the cluster, as in the list below. Later more, which join it, or fewer, when they
-  # have left (docs/deployment.md); 0 stops the shop.
+  # have left (docs/operating/deployment.md); 0 stops the shop.
   replicas: 3
   serviceName: usher-nodes
   # The first start needs all nodes at once, and each later one a majority: none waits for another.
   podManagementPolicy: Parallel
   # Updates go one by one all the same, and a node that is back first catches up. But they don't
-  # wait for a pod that was away before they began: docs/deployment.md.
+  # wait for a pod that was away before they began: docs/operating/deployment.md.
   minReadySeconds: 10
-  # A disk that is lost is a node that can't come back (docs/deployment.md): nothing here removes one.
+  # A disk that is lost is a node that can't come back (docs/operating/deployment.md): nothing here removes one.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
     matchLabels: {app.kubernetes.io/name: usher}

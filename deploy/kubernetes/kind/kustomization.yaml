@@ -6,7 +6,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../base
-# To grow, raise the count and run `usher cluster add` for each new pod: docs/deployment.md.
+# To grow, raise the count and run `usher cluster add` for each new pod: docs/operating/deployment.md.
 replicas:
   - {name: usher, count: 3}
 secretGenerator:

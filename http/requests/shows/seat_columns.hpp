@@ -1,4 +1,4 @@
-// What the columns of a CSV file of seats mean (docs/shows.md). Pure.
+// What the columns of a CSV file of seats mean (docs/reference/shows.md). Pure.
 #pragma once
 
 #include <array>

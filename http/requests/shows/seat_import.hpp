@@ -1,4 +1,5 @@
-// Reads the seats of a show from a CSV file or a pretix seating plan (docs/shows.md). Pure.
+// Reads the seats of a show from a CSV file or a pretix seating plan (docs/reference/shows.md).
+// Pure.
 #pragma once
 
 #include <cstddef>

@@ -55,7 +55,7 @@ struct Finished {
                                  const std::filesystem::path& out = {});
 
 // Whether each node that is started here founds a cluster of one, whose log is raft's
-// (docs/testing.md): by the environment.
+// (docs/internals/testing.md): by the environment.
 [[nodiscard]] bool are_clusters_of_one();
 
 class ServerProcess {

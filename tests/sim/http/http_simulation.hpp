@@ -1,5 +1,6 @@
 // One seed over HTTP: a whole node, its front over memory connections, a gateway, clients that
-// send bytes, crashes and failing writes; one thread and one virtual clock. docs/testing.md
+// send bytes, crashes and failing writes; one thread and one virtual clock.
+// docs/internals/testing.md
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-# The simulation of the whole shop: docs/testing.md.
+# The simulation of the whole shop: docs/internals/testing.md.
 
 # The rules of sales and tickets with the seeded bugs in them. This unit defines all that their
 # objects in usher_domain do, so the linker leaves those out.

@@ -1,4 +1,4 @@
-// Who is entitled to what, by the rules in docs/ledger.md.
+// Who is entitled to what, by the rules in docs/reference/ledger.md.
 #include <algorithm>
 
 #include "tests/sim/shop/books.hpp"

@@ -1,4 +1,4 @@
-// What a restored and reconciled shop owes, by the table in docs/ledger-restore.md. The
+// What a restored and reconciled shop owes, by the table in docs/operating/ledger-restore.md. The
 // bank still has every refund and dispute, so the books only lose the sales that were too late.
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // One seeded run of the whole shop: the cluster, the bank, the people and the judge's books.
-// docs/testing.md explains how a feature joins it.
+// docs/internals/testing.md explains how a feature joins it.
 #pragma once
 
 #include <map>

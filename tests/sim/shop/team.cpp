@@ -13,7 +13,7 @@ namespace {
 constexpr std::array staff_roles{MemberRole::manager, MemberRole::editor, MemberRole::box_office,
                                  MemberRole::door};
 
-// From the table in docs/organisations.md.
+// From the table in docs/reference/organisations.md.
 const std::map<Action, std::set<MemberRole>> granted_roles{
     {Action::refund_sale, {MemberRole::manager}},
     {Action::cancel_show, {MemberRole::manager}},

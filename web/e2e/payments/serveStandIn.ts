@@ -9,7 +9,7 @@ import { selfSigned } from './shop';
 const [folder = '.', ...urls] = process.argv.slice(2);
 const { url, secretKey, publishableKey, webhooks, ledger } = await StripeStandIn.start({ tls: selfSigned(folder) });
 webhooks.urls = urls;
-// The events that docs/payments.md tells an operator to choose.
+// The events that docs/reference/payments.md tells an operator to choose.
 const chosen = /^(payment_intent\.(succeeded|payment_failed|canceled)$|refund\.|charge\.dispute\.)/;
 ledger.onEvent = (event) => void (chosen.test(event.type) && webhooks.deliver(event));
 const partial = join(folder, 'stand-in.tmp');

@@ -1764,7 +1764,7 @@ export interface paths {
          *     that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
          *     A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
          *     say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
-         *     A refunded sale keeps its line. docs/audience.md lists the columns.
+         *     A refunded sale keeps its line. docs/reference/audience.md lists the columns.
          */
         get: operations["exportShowSales"];
         put?: never;
@@ -5370,7 +5370,7 @@ export interface components {
          */
         PaymentMode: "live" | "test" | "sandbox";
         /**
-         * @description The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
+         * @description The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
          * @enum {string}
          */
         LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings";

@@ -4,7 +4,7 @@ import type { Organisation, Role } from './schema';
 import { useCurrentUser } from './session';
 import { readStored, writeStored } from './storage';
 
-// The table in docs/organisations.md. The server decides; this only keeps useless controls off the page.
+// The table in docs/reference/organisations.md. The server decides; this only keeps useless controls off the page.
 const holders = {
   admit: ['owner', 'manager', 'box_office', 'door'],
   sales: ['owner', 'manager', 'editor', 'box_office'],

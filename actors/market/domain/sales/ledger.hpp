@@ -1,5 +1,6 @@
 // Double-entry bookkeeping. Every event that moves money or changes a debt carries an Entry whose
-// postings add up to zero. Debits are positive and credits negative. docs/ledger.md has examples.
+// postings add up to zero. Debits are positive and credits negative. docs/reference/ledger.md has
+// examples.
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// Reads and verifies a ticket code without the server (docs/tickets.md has the format).
+// Reads and verifies a ticket code without the server (docs/reference/tickets.md has the format).
 import nacl from 'tweetnacl';
 import type { TicketKeys } from '@/lib/schema';
 
