@@ -6,7 +6,6 @@ import { catalogues, chunkName } from './scripts/catalogues';
 import { earlyScripts } from './scripts/earlyScripts';
 import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
-import { reactModules } from './scripts/reactModules';
 import { sharedChunkOf } from './scripts/sharedChunks';
 
 // Babel is slow, so only files with messages pass through it. Outside development a message's text is
@@ -16,24 +15,11 @@ const macros = (file: string, mode: string) => ({
 });
 
 export default defineConfig(({ mode }) => ({
-  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), reactModules(), earlyScripts(), offlineWorker(), precompress()],
+  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), earlyScripts(), offlineWorker(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {
     target: 'es2022',
-    minify: 'terser', // 4 % smaller than esbuild's
-    terserOptions: {
-      ecma: 2020,
-      module: true,
-      compress: {
-        passes: 3,
-        keep_fargs: false,
-        pure_getters: true,
-        reduce_funcs: false, // functions put where they are called compress worse
-        unsafe_arrows: true,
-        unsafe_methods: true,
-      },
-    },
     cssCodeSplit: false, // one file costs less than the requests for its parts
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: fonts

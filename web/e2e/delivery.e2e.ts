@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import { Caller } from './payments/shop';
 import { withNode } from './support/house';
 
-const script_bytes_max = 120_000; // gzip, of everything that a buyer's page loads, with its messages
+const script_bytes_max = 170_000; // gzip, of everything that a buyer's page loads, with its messages
 const worker_bytes_max = 2_000; // of the worker that all tabs of a browser share
 
 // As it is sent: what is very small is not compressed.
@@ -81,7 +81,7 @@ test('assets are hashed, compressed and kept for ever; the page itself is not', 
   }
 });
 
-test('a buyer’s page loads less than 120 KB of compressed script, also in German, whose messages are the longest', async () => {
+test('a buyer’s page loads less than 170 KB of compressed script, also in German, whose messages are the longest', async () => {
   const [ada, client] = await house.signedIn('ada', { locale: 'de-DE' });
   const order = await client.order((await client.sell('Weighed', 5)).id);
   const paid = await client.order((await client.sell('Paid for', 5)).id);

@@ -26,20 +26,8 @@ export async function readCatalogue(filename: string) {
 }
 
 export function catalogues(): Plugin {
-  // Lingui's IDs are hashes, which do not compress. Numbers save a buyer's page about 4 KB. The development
-  // server keeps the hashes, because its catalogues change while it runs.
-  let numbers = new Map<string, number>();
-  const keyOf = (hash: string): string => String(numbers.get(hash) ?? hash);
   return {
     name: 'catalogues',
-    enforce: 'post',
-    async configResolved({ mode }) {
-      if (mode !== 'development') numbers = new Map(Object.keys(await readCatalogue('src/locales/en.po')).map((hash, number) => [hash, number]));
-    },
-    transform(code, id) {
-      if (!/\/src\/.*\.tsx?$/.test(id) || !code.includes('@lingui/')) return null;
-      return { code: code.replace(/\bid: "([\w+/-]{6})"/g, (_all, hash: string) => `id: "${keyOf(hash)}"`), map: null };
-    },
     async load(id) {
       const [, file, part] = /^(.*\.po)\?(buyer|organiser)$/.exec(id) ?? [];
       if (!file) return null;
@@ -47,18 +35,12 @@ export function catalogues(): Plugin {
       const buyers = buyersSources();
       const messages = Object.entries(await readCatalogue(file))
         .filter(([, { origin = [] }]) => origin.some(([source]) => buyers.has(source)) === (part === 'buyer'))
-        .map(([hash, { translation, message = hash }]) => [keyOf(hash), compileMessageOrThrow(translation || message)] as const);
+        .map(([hash, { translation, message = hash }]) => [hash, compileMessageOrThrow(translation || message)] as const);
       // The global is for a catalogue that runs before the main script (earlyScripts.ts).
       const name = `${posix.basename(file, '.po')}.${part}`;
-      return `export default (globalThis.usherMessages ??= {})['${name}'] = ${literalOf(Object.fromEntries(messages), numbers.size)};`;
+      return `export default (globalThis.usherMessages ??= {})['${name}'] = ${JSON.stringify(Object.fromEntries(messages))};`;
     },
   };
-}
-
-/** Numbered messages are an array with holes, which is smaller than their keys. */
-function literalOf(messages: Record<string, unknown>, count: number): string {
-  const items = Array.from({ length: count }, (_, number) => JSON.stringify(messages[number]) ?? '');
-  return count > 0 ? `{ ...[${items.join()}] }` : JSON.stringify(messages);
 }
 
 /** A catalogue's file is named after its language, which the service worker relies on. */

@@ -3,8 +3,7 @@
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { brotliCompress, constants } from 'node:zlib';
-import zopfli from '@gfx/zopfli';
+import { brotliCompress, constants, gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 
 const brotli = promisify(brotliCompress);
@@ -30,7 +29,7 @@ export function precompress(): Plugin {
           },
         };
         await writeFile(`${path}.br`, await brotli(content, options));
-        await writeFile(`${path}.gz`, await zopfli.gzipAsync(content, { numiterations: 5 })); // gzip, and smaller than zlib's best
+        await writeFile(`${path}.gz`, gzipSync(content, { level: constants.Z_BEST_COMPRESSION }));
       }
     },
   };
