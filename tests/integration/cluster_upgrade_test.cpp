@@ -20,8 +20,8 @@ using namespace usher::integration;
 
 namespace {
 
-// A client that does what a balancer does (docs/cluster.md): what may be repeated goes to the next
-// node when one fails.
+// A client that does what a balancer does (docs/operating/cluster.md): what may be repeated goes to
+// the next node when one fails.
 class Customer {
  public:
   Customer(const Shop& shop, const std::string& name) : name_(name) {
@@ -228,7 +228,7 @@ TEST_CASE("nodes of the last release are upgraded to this one, and no customer n
   }
   Environment last_release = test_secrets();
   last_release.emplace_back(program_variable, former);
-  last_release.emplace_back("TEST_SETTINGS_FILE", "tests/compat/releases/0.3.0/course.toml");
+  last_release.emplace_back("TEST_SETTINGS_FILE", "tests/compat/releases/0.4.0/course.toml");
   Shop shop;
   for (const int node : all_nodes) shop.start(node, {}, last_release);
   REQUIRE(shop.becomes_ready());

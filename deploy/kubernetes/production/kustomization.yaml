@@ -15,8 +15,8 @@ resources:
 images:
   - name: usher
     newName: registry.example.com/usher
-    newTag: 0.4.0
-# Nodes are added and removed by `usher cluster`, too: docs/deployment.md.
+    newTag: 0.5.0
+# Nodes are added and removed by `usher cluster`, too: docs/operating/deployment.md.
 replicas:
   - {name: usher, count: 3}
 patches:
@@ -29,7 +29,7 @@ patches:
           - --production
           # Without it the page has no form for cards.
           - --set=payments.stripe_publishable_key=PUT-YOURS-HERE
-          # Without these, no tickets are mailed and passwords cannot be reset (docs/deployment.md).
+          # Without these, no tickets are mailed and passwords cannot be reset (docs/operating/deployment.md).
           # - --set=server.public_url=https://tickets.example.com
           # - --set=mail.smtp_url=smtp://mail.example.com:587
           # - --set=mail.smtp_user=tickets
