@@ -1,4 +1,5 @@
 """Mail and PDFs, against aiosmtpd and zbar."""
+import re
 import signal
 import ssl
 import subprocess
@@ -11,6 +12,19 @@ from aiosmtpd.smtp import AuthResult  # type: ignore
 
 from mail_server import codes_in, parse, text_in
 from shop_case import OPERATOR, PUBLIC_URL, ROOT, SMALL, ShopCase, eventually
+
+
+def bold_texts_in(pdf):
+    page = subprocess.check_output(["pdftohtml", "-xml", "-i", "-stdout", "-", "page"], input=pdf)
+    return re.findall("<b>(.*?)</b>", page.decode())
+
+
+def pixels_per_module(pdf, folder):
+    """The first row of a QR code begins with seven dark modules."""
+    subprocess.run(["pdfimages", "-", folder / "code"], input=pdf, check=True)
+    _format, _size, pixels = (folder / "code-000.pbm").read_bytes().split(b"\n", 2)
+    bits = "".join(f"{byte:08b}" for byte in pixels)
+    return len(re.match("0+|1+", bits)[0]) / 7
 
 
 class Mails(ShopCase):
@@ -90,6 +104,16 @@ class Mails(ShopCase):
                 for fact in (title, "14 Jun 2037, 19:30", "Asia/Kolkata", "Town Hall",
                              "General admission", "Music Society"):
                     self.assertEqual(printed.count(fact.replace(" ", "")), 2, (fact, printed))
+
+    def test_a_ticket_has_a_bold_title_and_contact_line_and_a_sharp_code(self):
+        self.start()
+        self.admin("PUT", "shop", name="Town Theatre")
+        seller, buyer = self.people()
+        order = self.buy(buyer, ticketId=self.offer(seller))
+        pdf = self.download(f"/api/orders/{order}/tickets.pdf", buyer)
+        self.assertEqual(bold_texts_in(pdf), ["Jazz", "Town Theatre"])
+        # With fewer, the code blurs in a viewer that smooths images.
+        self.assertGreaterEqual(pixels_per_module(pdf, self.program.folder), 4)
 
     def test_calendar_links_use_the_public_url(self):
         self.start({"server.public_url": PUBLIC_URL + "/"})

@@ -15,8 +15,8 @@ namespace {
 constexpr double code_size = 230, label_width = 100, logo_size = 96, band_height = 14;
 constexpr double title_height_max = 100, fact_height_max = 40;
 
-// Some viewers smooth every image. With two pixels to a module, its middle stays pure there.
-constexpr int module_pixels = 2;
+// Some viewers smooth every image. With several pixels to a module, its edges stay sharp there.
+constexpr int module_pixels = 4;
 
 using Image = Owned<cairo_surface_t, cairo_surface_destroy>;
 
@@ -28,15 +28,11 @@ Image mask_of(const QRcode& qr) {
   Image mask{cairo_image_surface_create(CAIRO_FORMAT_A1, size, size)};
   unsigned char* line = cairo_image_surface_get_data(mask.get());
   if (!line) return {};
-  const int stride = cairo_image_surface_get_stride(mask.get());
-  for (int y = 0; y < qr.width; ++y) {
+  for (int y = 0; y < size; ++y, line += cairo_image_surface_get_stride(mask.get()))
     for (int x = 0; x < qr.width; ++x)
-      line[x / modules_per_byte] |= static_cast<unsigned char>(
-          (qr.data[y * qr.width + x] & 1) * dark << x % modules_per_byte * module_pixels);
-    for (int copy = 1; copy < module_pixels; ++copy, line += stride)
-      std::copy_n(line, stride, line + stride);
-    line += stride;
-  }
+      line[x / modules_per_byte] |=
+          static_cast<unsigned char>((qr.data[y / module_pixels * qr.width + x] & 1) * dark
+                                     << x % modules_per_byte * module_pixels);
   cairo_surface_mark_dirty(mask.get());
   return mask;
 }
@@ -92,13 +88,12 @@ void draw_brand(cairo_t* page, const Brand& brand, const Image& logo) {
   cairo_restore(page);
   if (const std::string contact = brand.contact_line(); !contact.empty())
     draw_text(page, contact, {margin, page_height - margin - 2.5 * gap, text_width, 2.5 * gap},
-              {regular, 10});
+              {bold, 10});
 }
 
 // The code comes first and has a fixed place, so no text can cover it.
-// All text has one weight, because each embedded font takes a tenth of the time for a PDF.
 bool draw_ticket(cairo_t* page, const PrintedTicket& ticket, const Image& logo) {
-  constexpr Style title{regular, 26}, value{regular, 12};
+  constexpr Style title{bold, 26}, value{regular, 12};
   constexpr Style label{value.font, value.size, 0.4}, note{value.font, 9, 0.4};
   if (!draw_code(page, ticket.code)) return false;
   double y = margin + code_size + 4 * gap;
