@@ -4,6 +4,8 @@ import re
 import unittest
 from pathlib import Path
 
+from message_format import arguments
+
 ROOT = Path(__file__).resolve().parents[2]
 CATALOGUES = sorted((ROOT / "actors/market/language/catalogues").glob("*.json"))
 LITERAL = r'"(?:[^"\\]|\\.)*"'
@@ -18,8 +20,32 @@ def messages_in_source():
     return found
 
 
-def arguments(message):
-    return set(re.findall(r"(?<!one )(?<!other )\{(\w+)[,}]", message))
+class Arguments(unittest.TestCase):
+    def test_an_argument_counts_whatever_word_precedes_it(self):
+        self.assertEqual(arguments("the other {amount}, one {name}, someone { text }"),
+                         {"amount", "name", "text"})
+
+    def test_the_text_of_a_branch_is_no_argument(self):
+        for message in ("{n, plural, offset:1 =0 {none} one{it} few {some} other  {all, too}}",
+                        "{n, selectordinal, two {second} other {later}}",
+                        "{n, select, cash {paid} other {due}}"):
+            self.assertEqual(arguments(message), {"n"}, message)
+
+    def test_an_argument_inside_a_branch_counts(self):
+        message = "{a, plural, one {{b}} other {{c, select, other {the other {d, number}}}}}"
+        self.assertEqual(arguments(message), {"a", "b", "c", "d"})
+
+    def test_an_apostrophe_quotes_only_before_syntax(self):
+        for message in ("it's {a}", "''{a}''", "'{b}' {a}", "{a} d'{b} {c}", "'# {a}'",
+                        "{a, plural, other {'# {b}'}}"):
+            self.assertEqual(arguments(message), {"a"}, message)
+
+    def test_a_malformed_message_is_refused(self):
+        for message in ("{a", "a}", "}{", "{}", "{a b}", "{a, plurl, other {b}}",
+                        "{a, plural, one {b}}", "{a, plural, other {b} eins {c}}",
+                        "{a, plural, other b}", "{a, plural, other {b}"):
+            with self.assertRaises(ValueError, msg=message):
+                arguments(message)
 
 
 class Catalogues(unittest.TestCase):
@@ -35,7 +61,6 @@ class Catalogues(unittest.TestCase):
             self.assertEqual(set(messages), messages_in_source())
             for english, translation in messages.items():
                 self.assertEqual(arguments(translation), arguments(english), english)
-                self.assertEqual(translation.count("{"), translation.count("}"), english)
 
     def test_a_pattern_has_only_marks_of_one_letter_that_its_english_text_fills(self):
         for patterns in self.each("patterns"):
@@ -43,6 +68,11 @@ class Catalogues(unittest.TestCase):
                 self.assertNotRegex(english + translation, r"\{(?![A-Za-z]\})")
                 self.assertLessEqual(set(re.findall(r"\{.\}", translation)),
                                      set(re.findall(r"\{.\}", english)))
+
+    def test_the_text_of_a_code_has_no_argument_but_the_english_error(self):
+        for codes in self.each("codes"):
+            for code, text in codes.items():
+                self.assertLessEqual(arguments(text), {"english"}, code)
 
     def test_every_code_is_one_of_the_api(self):
         described = (ROOT / "docs/openapi.yaml").read_text()

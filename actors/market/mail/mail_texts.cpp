@@ -357,13 +357,12 @@ class Letter {
         "not valid, also if you have passed them on.",
         request_.about);
     if (details_.order.is_charged_back)
-      return {
-          say("Order lost: {title}"),
-          loss +
-              line("Your bank has returned a part of your payment, and a card takes no refund "
-                   "after that. The shop has to pay the remaining {amount} in another way. Please "
-                   "contact it if it has not done so.") +
-              order_link()};
+      return {say("Order lost: {title}"),
+              loss +
+                  line("Your bank has returned a part of your payment, and a card takes no refund "
+                       "after that. The shop has to pay the other {amount} in another way. Please "
+                       "contact it if it has not done so.") +
+                  order_link()};
     return {say("Payment returned: {title}"),
             loss +
                 line("{amount} will be refunded to the card that you paid with. With any earlier "
