@@ -6,13 +6,16 @@
 
 #include <atomic>
 #include <caf/detail/thread_safe_actor_clock.hpp>
+#include <caf/policy/work_sharing.hpp>
 #include <caf/scheduler/coordinator.hpp>
 #include <cstdint>
 #include <mutex>
 #include <unordered_set>
 #include <utility>
 
+#ifndef USHER_LEAN_HEADERS
 #include "actors/runtime/scheduling/unlogged_worker.hpp"
+#endif
 
 namespace usher {
 
@@ -80,7 +83,7 @@ class QuietClock final : public caf::detail::thread_safe_actor_clock {
 // One queue for all workers: CAF's default, work stealing, polls when idle, which costs a core that
 // the journal and the front need, and its sleeps delay a message by 50 us and more
 // (docs/operating/performance.md).
-class ActorScheduler final : public caf::scheduler::coordinator<UnloggedSharing> {
+class ActorScheduler final : public caf::scheduler::coordinator<caf::policy::work_sharing> {
  public:
   using coordinator::coordinator;
   static caf::actor_system::module* make(caf::actor_system& system, caf::detail::type_list<>) {
