@@ -1,5 +1,5 @@
 # cmake -D SOURCE=repository -D OUT=folder -P manual.cmake
-# Lays out the documentation for installing. Links in Markdown are rewritten to the installed
+# Lays out the documentation for installing and for ./dev docs. Links are rewritten to the new
 # layout; a link to a file that is not installed becomes that file's path in the source tree.
 cmake_minimum_required(VERSION 3.25)
 
@@ -15,8 +15,12 @@ macro(package folder destination glob)
 endmacro()
 
 package("" "" GLOB *.md LICENSE)
-package(docs/ "" GLOB_RECURSE *)
-package(bench/ bench/ GLOB README.md)
+package(docs/ "" GLOB *)
+file(GLOB parts RELATIVE ${SOURCE}/docs ${SOURCE}/docs/[a-z]*)  # not .vitepress
+foreach(part IN LISTS parts)
+  package(docs/${part}/ ${part}/ GLOB_RECURSE *)
+endforeach()
+package(bench/ bench/ GLOB README.md results/lab/hot-throughput.svg)
 package(config/ "" GLOB *.toml)
 package(deploy/ examples/ GLOB_RECURSE *.conf *.json *.toml *.yaml *.yml)
 set(installed_docs/README.md index.md)  # README.md is the repository's

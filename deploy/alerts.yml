@@ -188,7 +188,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Refunds and payouts have been stopped since a restore"
-          action: "Stop the original shop, run `usher payments reconcile --original-stopped`, and resolve the differences that it lists."
+          action: "Stop the original shop, and continue at step 6 of docs/operating/recovery.md. Its step 7 runs `usher payments reconcile --original-stopped`."
       - alert: UsherPayoutsRefused
         expr: max by (job) (usher_payouts_refused) > 0
         for: 6h

@@ -430,7 +430,7 @@ tests:
           - exp_labels: {severity: page, job: usher}
             exp_annotations:
               summary: "Refunds and payouts have been stopped since a restore"
-              action: "Stop the original shop, run `usher payments reconcile --original-stopped`, and resolve the differences that it lists."
+              action: "Stop the original shop, and continue at step 6 of docs/operating/recovery.md. Its step 7 runs `usher payments reconcile --original-stopped`."
       - {eval_time: 364m, alertname: UsherPayoutsRefused, exp_alerts: []}
       - eval_time: 370m
         alertname: UsherPayoutsRefused

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the `sh` blocks of the README, the runbook and the pages on features against real nodes.
+"""Runs the `sh` blocks of the README and the manual against real nodes.
 
 Usage: commands_test.py USHER [PART OF A TITLE]
 
@@ -8,7 +8,8 @@ that ends in `# fails with TEXT` must instead get an HTTP error with that text. 
 gets a new cluster, which must have its data and accept writes afterwards.
 
 The blocks run in a scratch checkout with free ports and four shards. Its ./dev neither builds nor
-starts nginx, so node 1 stands in for the balancer. `./dev test` is the one command that is skipped.
+starts nginx, so node 1 stands in for the balancer. `./dev test` and the commands for Kubernetes
+are skipped. In the recovery checklist, a shell function takes the place of systemctl.
 """
 import contextlib
 import os
@@ -21,7 +22,9 @@ import socket
 import subprocess
 import sys
 import tempfile
+import threading
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -48,12 +51,61 @@ for k in $members; do
   curl -s --retry 5 -b $jars/seller $api/tickets --json '{"title":"After","price":5}'
 done
 """
+LOSS_OF_EVERY_DISK = r"""
+until rm -rf trial && usher restore --from file://$PWD/data-cluster/archive trial &&
+  usher export trial | grep payment:created; do sleep 1; done
+kill -9 $(cat data-cluster/node-*/pid)
+for dir in data-cluster/node-*; do flock $dir/running rm -r $dir/data; done
+"""
+REHEARSAL = r"""
+backups=data-cluster/node-1/data.backups
+archive=file://$PWD/data-cluster/archive
+systemctl() {
+  case $1 in
+    stop) flock -n $dir/running true || kill $(cat $dir/pid); flock $dir/running true ;;
+    start) sh $dir/command ;;
+    *) false ;;
+  esac
+}
+awaits_reconciliation() {
+  curl -s --retry 5 -H "Authorization: Bearer $USHER_OPERATOR_TOKEN" $node/api/admin/ledger |
+    jq 'has("restoredAt")'
+}
+"""
+NEW_SETTINGS = r"""
+openssl rand -hex 32 >data-cluster/jwt_key
+printf '[payments]\ngateway = "stripe_intents"\nstripe_base_url = "%s"\n' $EMPTY_STRIPE_URL \
+  >>config/usher.toml
+export STRIPE_KEY=sk_test_example
+"""
+RECOVERED = r"""
+awaits_reconciliation | prints false
+for user in seller buyer; do
+  curl -s -b $jars/$user $api/users/currentuser | jq .currentUser | prints null
+  post $user users/signin "$(jq '{email: .currentUser.email, password: "secret"}' $user.json)"
+done
+"""
+REMEMBER_USERS = r"""
+for user in seller buyer; do curl -s -b $jars/$user $api/users/currentuser >$user.json; done
+"""
 PRECONDITIONS = {"Resolve a payment": r"""
 ticket=$(post seller tickets '{"title":"Unresolved","price":5}' | jq -r .id)
 order=$(post buyer orders '{"ticketId":"'$ticket'"}' | jq -r .id)
 post buyer payments '{"orderId":"'$order'","token":"tok_hang"}' &
 until usher payments --node $node | grep $order; do sleep 0.2; done
 """}
+
+
+class EmptyStripeAccount(BaseHTTPRequestHandler):
+    """Lets the reconciliation run, which the sandbox cannot. web/e2e tests what it recovers."""
+
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b'{"object": "list", "data": [], "has_more": false}')
+
+    def log_message(self, *_):
+        pass
 
 
 def blocks(text):
@@ -66,6 +118,22 @@ def examples(page):
     return "".join(found)
 
 
+def recovery(*skipped):
+    """The commands of the checklist's numbered steps, except for the sections with these titles."""
+    page = (ROOT / "docs/operating/recovery.md").read_text(encoding="utf-8")
+    steps = [step for step in page.split("\n## ") if step[0].isdigit()]
+    sections = {text.split("\n")[0]: blocks(text)
+                for step in steps for text in step.split("\n### ")}
+    sections["4. Update the settings"].append(NEW_SETTINGS)
+    sections["7. Reconcile with Stripe"].insert(0, "awaits_reconciliation | prints true\n")
+    for title in skipped:
+        del sections[title]
+    commands = [f"for dir in data-cluster/node-*; do data=$dir/data\n{block}done\n"
+                if block.startswith("# On every node") else block
+                for section in sections.values() for block in section]
+    return REHEARSAL + "".join(commands) + RECOVERED
+
+
 def scenarios():
     launch, purchase, failover = blocks((ROOT / "README.md").read_text(encoding="utf-8"))
     demo, run, cluster, test = [line.split("#")[0].strip() for line in launch.splitlines()]
@@ -76,6 +144,9 @@ def scenarios():
                  "codes.md", "box-office.md", "invoices.md", "audience.md",
                  "productions.md", "pictures.md", "guests.md"]:
         yield page, node + examples("reference/shows.md") + examples(f"reference/{page}")
+    with_operator = "export USHER_OPERATOR_TOKEN=my-secret\n" + node
+    yield "accounts.md", (with_operator + examples("reference/shows.md")
+                          + examples("reference/accounts.md"))
     yield "archive.md", examples("operating/archive.md")
     start, *steps = blocks((ROOT / "docs/reference/ledger.md").read_text(encoding="utf-8"))
     yield "ledger.md", node.replace(run, start.strip()) + "".join(steps)
@@ -83,10 +154,15 @@ def scenarios():
     runbook = (ROOT / "docs/operating/runbook.md").read_text(encoding="utf-8")
     introduction, *sections = runbook.split("\n## ")
     shop = (f"{cluster} --port 3001 &\ncluster_ready\n" + purchase.replace(":3000", ":3001")
-            + "".join(blocks(introduction)))
+            + REMEMBER_USERS + "".join(blocks(introduction)))
     yield "README, cluster", shop + failover + HEALTHY
     procedures = {text.split("\n")[0]: "".join(blocks(text)) for text in sections if blocks(text)}
     assert procedures.keys() > PRECONDITIONS.keys()
+    procedures["Recover from quorum loss"] += recovery(
+        "2. Move the old data aside", "From the archive", "From a backup")
+    procedures["Recovery from a backup"] = (
+        "usher backup --node $node\n" + recovery("From the archive"))
+    procedures["Recovery from the archive"] = LOSS_OF_EVERY_DISK + recovery("From a backup")
     for title, commands in procedures.items():
         yield title, shop + PRECONDITIONS.get(title, "") + commands + HEALTHY
 
@@ -172,6 +248,9 @@ def main(program, wanted=""):
     if not (has_raft and all(map(shutil.which, ["curl", "jq", "hledger"]))):
         print("skipped: needs curl, jq, hledger and the Raft library")
         return 77
+    stripe = ThreadingHTTPServer(("127.0.0.1", 0), EmptyStripeAccount)
+    threading.Thread(target=stripe.serve_forever, daemon=True).start()
+    os.environ["EMPTY_STRIPE_URL"] = f"http://127.0.0.1:{stripe.server_port}"
     selected = [(title, script) for title, script in scenarios() if wanted in title]
     with ThreadPoolExecutor(4) as pool:  # the scenarios mostly wait
         results = list(pool.map(lambda scenario: passes(usher, *scenario), selected))

@@ -1,12 +1,17 @@
 #!/usr/bin/env python3
-"""The manual's pages are short, reachable, and refer only to headings that exist."""
+"""The manual's pages are easy to find, and refer only to things that exist."""
 import os
 import re
 import unittest
 from pathlib import Path
 
+from released_links import RELEASED_LINKS
+
 ROOT = Path(__file__).resolve().parents[2]
-PAGE_BYTES_MAX = 20_000
+DOCS = ROOT / "docs"
+PARTS = ["guides", "operating", "reference", "internals"]
+STAFF_GUIDES = sorted(set(DOCS.glob("guides/*.md")) - {DOCS / "guides/your-own-application.md"})
+PARAGRAPH_WORDS_MAX = 150
 GENERATED = re.compile(r"\..*|build|data.*|dist|node_modules|results|corpus")
 
 
@@ -38,9 +43,11 @@ class Manual(unittest.TestCase):
     maxDiff = None
     pages = sorted(files(".md"))
 
-    def test_no_page_exceeds_20_kb(self):
-        self.assertIn(ROOT / "docs/operating/runbook.md", self.pages)
-        self.assertEqual([page for page in self.pages if page.stat().st_size > PAGE_BYTES_MAX], [])
+    def test_no_paragraph_is_too_long_to_read(self):
+        self.assertIn(DOCS / "operating/runbook.md", self.pages)
+        self.assertEqual([f"{page}: {line[:40]}" for page in self.pages if page.parent.name in PARTS
+                          for line in prose(page).splitlines()
+                          if len(line.split()) > PARAGRAPH_WORDS_MAX], [])
 
     def test_links_lead_to_files_and_headings(self):
         broken = [f"{page}: {target}#{anchor}"
@@ -56,7 +63,25 @@ class Manual(unittest.TestCase):
             if page in self.pages and page not in reached:
                 reached.add(page)
                 pending += [target for target, _ in links(page)]
-        self.assertEqual(set((ROOT / "docs").rglob("*.md")) - reached, set())
+        manual = {page for page in self.pages if page.is_relative_to(DOCS)}
+        self.assertEqual(manual - reached, {DOCS / moved for moved in RELEASED_LINKS})
+
+    def test_the_index_lists_every_page_of_the_four_parts(self):
+        listed = {target for target, _ in links(DOCS / "README.md")}
+        self.assertEqual({page for part in PARTS for page in DOCS.glob(f"{part}/*.md")} - listed,
+                         set())
+
+    def test_the_staff_guides_lead_only_to_each_other_and_to_the_concepts(self):
+        linked = {target for guide in STAFF_GUIDES for target, _ in links(guide)}
+        self.assertEqual(linked - set(STAFF_GUIDES), {DOCS / "concepts.md"})
+
+    def test_the_labels_in_the_staff_guides_are_those_of_the_web_shop(self):
+        shop = "".join(file.read_text(encoding="utf-8") for file in files(".tsx", "en.po")
+                       if ".test." not in file.name)
+        labels = [label for guide in STAFF_GUIDES
+                  for label in re.findall(r'"(.+?)"', re.sub(r"<img .*>", "", prose(guide)))]
+        self.assertTrue(labels)
+        self.assertEqual([label for label in labels if label not in shop], [])
 
     def test_the_blog_includes_only_the_headers_listed_for_applications(self):
         listed = set()
@@ -72,10 +97,16 @@ class Manual(unittest.TestCase):
         self.assertEqual(included - listed, set())
 
     def test_alerts_cite_existing_headings(self):
-        cited = re.findall(r"docs/([\w/]+\.md), ([^.]+)\.", prose(ROOT / "deploy/alerts.yml"))
+        cited = re.findall(r"([\w/-]+\.md)(?:, ([^.]+)\.)?", prose(ROOT / "deploy/alerts.yml"))
         self.assertTrue(cited)
         for page, heading in cited:
-            self.assertIn(heading, headings(ROOT / "docs" / page))
+            self.assertIn(heading, ["", *headings(ROOT / page)])
+
+    def test_the_links_in_released_alerts_lead_on_to_the_moved_pages(self):
+        for page, titles in RELEASED_LINKS.items():
+            self.assertLessEqual(set(titles), set(headings(DOCS / page)), page)
+            moved, = DOCS.glob(f"*/{page}")
+            self.assertIn((moved, ""), links(DOCS / page))
 
     def test_the_symptoms_in_the_runbook_are_real_messages_and_alerts(self):
         sources = [file for file in files(".cpp", ".hpp", "alerts.yml")

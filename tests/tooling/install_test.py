@@ -4,6 +4,7 @@ import http.client
 import json
 import os
 import re
+import runpy
 import shutil
 import socket
 import subprocess
@@ -122,6 +123,23 @@ class Installed(Project):
 
 
 class Manual(Sandbox):
+    def lay_out(self, source):
+        self.call("cmake", f"-DSOURCE={source}", f"-DOUT={self.folder}/out",
+                  "-P", SOURCE / "cmake/manual.cmake")
+        return self.folder / "out"
+
+    def test_the_links_in_released_alerts_work(self):
+        manual = self.lay_out(SOURCE)
+        released = runpy.run_path(SOURCE / "tests/docs/released_links.py")["RELEASED_LINKS"]
+        for page, titles in released.items():
+            headings = re.findall(r"(?m)^#+ (.*)", (manual / page).read_text())
+            self.assertLessEqual(set(titles), set(headings), page)
+
+    def test_the_tools_of_the_website_are_left_out(self):
+        for name in ["README.md", ".vitepress/config.ts", ".vitepress/node_modules/a/README.md"]:
+            self.write(f"docs/{name}", "")
+        self.assertEqual(os.listdir(self.lay_out(self.folder)), ["index.md"])
+
     def test_links_follow_the_installed_layout(self):
         unchanged = "[a](../api.md#b) [c](#d) [e](https://example.com); x[0]; ${y} \\ é `[&](z)` ["
         for name in ["docs/api.md", "docs/a.png", "deploy/nginx.conf", "base/text.hpp"]:
@@ -129,8 +147,7 @@ class Manual(Sandbox):
         self.write("README.md", '[lab](docs/lab/) ![a](docs/a.png) <img src="docs/a.png">')
         self.write("docs/lab/page.md", "[up](../../README.md#run) [n](../../deploy/nginx.conf) "
                    "[text](../../base/text.hpp) " + unchanged)
-        self.call("cmake", f"-DSOURCE={self.folder}", f"-DOUT={self.folder}/out",
-                  "-P", SOURCE / "cmake/manual.cmake")
+        self.lay_out(self.folder)
         self.assertEqual((self.folder / "out/README.md").read_text(),
                          '[lab](lab/) ![a](a.png) <img src="a.png">')
         self.assertEqual((self.folder / "out/lab/page.md").read_text(),
