@@ -35,7 +35,10 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ['src/testing/setup.ts'],
     css: { modules: { classNameStrategy: 'non-scoped' } },
     restoreMocks: true,
-    maxWorkers: '100%', // the tests often wait for timers, so no core is kept free
+    // One process loads jsdom and React once. Each file still gets fresh copies of the page's modules, and of
+    // Lingui, which keeps the loaded messages.
+    poolOptions: { forks: { singleFork: true } },
+    server: { deps: { inline: ['@lingui/core'] } },
     testTimeout: 60_000,
   },
 }));

@@ -1,10 +1,12 @@
 import '@testing-library/jest-dom/vitest';
-import { cleanup, configure } from '@testing-library/react';
+import { cleanup, configure, prettyDOM } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { FakeFeed } from './FakeFeed';
 
 // A busy machine is slow, not wrong.
 configure({ asyncUtilTimeout: 20_000 });
+// By default every poll of a `findBy` formats the whole page for its error. It is printed once instead, if the test fails.
+configure({ getElementError: (message) => new Error(message ?? undefined) });
 
 // As in main.tsx, the language comes first. Only the buyer's messages are loaded, so a page that lacks one fails.
 const startLanguage = async () => typeof window !== 'undefined' && (await import('@/lib/language')).startLanguage();
@@ -17,8 +19,9 @@ beforeEach(async () => {
   await startLanguage();
 });
 
-afterEach(() => {
+afterEach(({ task }) => {
   if (typeof window === 'undefined') return;
+  if (task.result?.state === 'fail') console.error(prettyDOM());
   cleanup();
   vi.unstubAllGlobals();
   vi.useRealTimers();

@@ -2,12 +2,12 @@
 // The repository's own rules for this folder.
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { getCatalogs } from '@lingui/cli/api';
-import { getConfig } from '@lingui/conf';
+import { makeConfig } from '@lingui/conf';
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
-import openapiTS, { astToString } from 'openapi-typescript';
 import { beforeAll, describe, expect, test } from 'vitest';
+import lingui from '../../lingui.config';
+import { cached } from '../../scripts/cached';
 import { readCatalogue } from '../../scripts/catalogues';
 
 type Catalogue = Awaited<ReturnType<typeof readCatalogue>>;
@@ -43,8 +43,12 @@ test('imports go one way: app -> features -> components and lib', () => {
   expect(wrong).toEqual([]);
 });
 
-test('api-types.ts is what docs/openapi.yaml says (npm run types)', { timeout: 30_000 }, async () => {
-  const made = astToString(await openapiTS(pathToFileURL(resolve('../docs/openapi.yaml'))));
+test('api-types.ts is what docs/openapi.yaml says (npm run types)', async () => {
+  const description = readFileSync('../docs/openapi.yaml', 'utf8');
+  const made = await cached(['types', description], async () => {
+    const { default: openapiTS, astToString } = await import('openapi-typescript');
+    return astToString(await openapiTS(description));
+  });
   const kept = readFileSync(join(src, 'lib/api-types.ts'), 'utf8');
   expect(kept.replace(/^\/\*\*[\s\S]*?\*\/\s*/, '').trim()).toBe(made.trim());
 });
@@ -70,16 +74,20 @@ test('words for people are messages, except in the operator’s area', () => {
 
 describe('the catalogues', async () => {
   const catalogues = await Promise.all(readdirSync('src/locales').map(async (name) => [name, await readCatalogue(`src/locales/${name}`)] as const));
-  let extracted: Catalogue = {};
-  beforeAll(async () => {
-    const [catalogue] = await getCatalogs(getConfig());
-    const withMessages = files.map((file) => `src/${file}`).filter((file) => /@lingui\/\w+\/macro'/.test(readFileSync(file, 'utf8')));
-    extracted = (await catalogue?.collect({ files: withMessages })) as Catalogue;
-  }, 60_000);
-
   // The sources of a message decide which part of the catalogue has it.
   const uses = (catalogue: Catalogue) => Object.values(catalogue).flatMap(({ message, context, origin = [] }) => origin.map(([file]) => `${file}: ${message} ${context ?? ''}`));
   const without = (some: string[], others: string[]) => some.filter((each) => !others.includes(each));
+
+  const extracted: string[] = [];
+  beforeAll(async () => {
+    const [catalogue] = await getCatalogs(makeConfig(lingui));
+    const settings = readFileSync('lingui.config.ts', 'utf8');
+    for (const file of files.map((name) => `src/${name}`)) {
+      const source = readFileSync(file, 'utf8');
+      if (!/@lingui\/\w+\/macro'/.test(source)) continue;
+      extracted.push(...uses(await cached(['messages', settings, file, source], async () => (await catalogue?.collect({ files: [file] })) as Catalogue)));
+    }
+  }, 300_000);
 
   /** The names of a message's values, and its tags. */
   function placeholders(message: string): string[] {
@@ -93,7 +101,7 @@ describe('the catalogues', async () => {
   }
 
   test.each(catalogues)('%s has the messages of the sources, and no others (npm run messages)', (_name, catalogue) => {
-    expect({ missing: without(uses(extracted), uses(catalogue)), unused: without(uses(catalogue), uses(extracted)) }).toEqual({ missing: [], unused: [] });
+    expect({ missing: without(extracted, uses(catalogue)), unused: without(uses(catalogue), extracted) }).toEqual({ missing: [], unused: [] });
   });
 
   test.each(catalogues)('%s translates every message, with the same placeholders', (_name, catalogue) => {

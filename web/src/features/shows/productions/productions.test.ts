@@ -1,4 +1,3 @@
-// @vitest-environment node
 import { expect, test } from 'vitest';
 import type { Show } from '../api';
 import { cardsOf } from '../cards';
