@@ -1,7 +1,8 @@
-// Password reset, account settings, moderation and the waiting room in the browser.
+// Accounts, the waiting room and the operator's page in the browser.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
+import { password } from './support/client';
 import { withNode } from './support/house';
 import { Inbox } from './support/mail';
 import { operator_token } from './support/node';
@@ -88,4 +89,88 @@ test('a visitor keeps the place over a reload and is let in when the shopper has
   await expectToFit(second.page, 'waiting');
   await shopper.send('POST', '/api/orders', { showId: id, items: [{ category: 'Floor', quantity: 1 }] });
   await second.page.getByText('It is your turn').waitFor();
+});
+
+test('errors stand at their fields, as the server says them', async () => {
+  const visitor = await house.visitor();
+  const { page } = visitor;
+  await visitor.goto('/auth/signup');
+  await page.getByLabel('E-mail').fill('nonsense');
+  await page.getByRole('main').getByRole('button', { name: 'Sign up' }).click();
+  await page.getByText('Email must be valid').waitFor();
+  await page.getByText('Password must be between 4 and 20 characters').waitFor();
+  const email = page.getByLabel('E-mail');
+  expect(await email.evaluate((input) => input === document.activeElement)).toBe(true);
+  const described = await email.evaluate((input) => document.getElementById(input.getAttribute('aria-describedby') ?? '')?.textContent);
+  expect(described).toBe('Email must be valid');
+});
+
+test('whoever wants to buy signs in on the way, and is signed out when they say so', async () => {
+  const ticket = await (await house.person()).sell('For Members Only', 30);
+  const member = await house.person('member');
+  const visitor = await house.visitor();
+  const { page } = visitor;
+  await visitor.goto(`/tickets/${ticket.id}`);
+  await page.getByRole('link', { name: 'Sign in to buy' }).click();
+  await page.getByLabel('E-mail').fill(member.email);
+  await page.getByLabel('Password', { exact: true }).fill('wrong password');
+  await page.getByRole('main').getByRole('button', { name: 'Sign in' }).click();
+  await page.getByText('Invalid credentials').waitFor();
+  await page.getByLabel('Password', { exact: true }).fill(password);
+  await page.getByRole('main').getByRole('button', { name: 'Sign in' }).click();
+  await page.getByRole('button', { name: 'Buy for $30.00' }).waitFor();
+
+  await page.getByRole('button', { name: 'Sign out' }).click();
+  await page.getByRole('link', { name: 'Sign up' }).waitFor();
+  await visitor.goto('/orders'); // a page for somebody
+  await page.waitForURL('**/auth/signin?to=/orders');
+});
+
+test('the house lights stay as they were left', async () => {
+  const visitor = await house.visitor({ colorScheme: 'light' });
+  const { page } = visitor;
+  await visitor.goto('/');
+  const background = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+  const light = await background();
+  await page.getByRole('button', { name: 'Turn the house lights off' }).click();
+  expect(await background()).not.toBe(light);
+  const dark = await background();
+  await page.reload();
+  await page.getByRole('button', { name: 'Turn the house lights on' }).waitFor();
+  expect(await background()).toBe(dark);
+});
+
+async function atTheDoor(token: string) {
+  const operator = await house.visitor();
+  await operator.goto('/operator?tab=engine');
+  await operator.page.getByLabel('Operator token').fill(token);
+  await operator.page.getByRole('button', { name: 'Open' }).click();
+  return operator;
+}
+
+test('the control room: live charts and every event', async () => {
+  const { page } = await atTheDoor(operator_token);
+  for (const chart of ['Requests', 'Mean latency', 'Group commit', 'Active actors', 'Commands in mailboxes', 'Reminders due', 'Shards']) {
+    await page.getByRole('listitem', { name: new RegExp(`^${chart}: .* now`) }).waitFor();
+  }
+  await page.getByRole('link', { name: 'Events' }).click();
+  await page.getByRole('button', { name: 'Pause' }).waitFor();
+  const client = await house.person();
+  const ticket = await client.sell('Seen by the Operator', 7);
+  await client.order(ticket.id);
+  const feed = page.getByRole('region', { name: 'Event feed' });
+  await feed.getByText('Seen by the Operator').first().waitFor();
+  await feed.locator('li').filter({ hasText: 'order:created' }).waitFor();
+  await feed.getByRole('checkbox', { name: 'ticket:created' }).uncheck();
+  await feed.getByRole('checkbox', { name: 'ticket:updated' }).uncheck();
+  await feed.getByText('Seen by the Operator').first().waitFor({ state: 'detached' });
+  await feed.getByRole('button', { name: 'From the beginning' }).click();
+  await feed.locator('li').filter({ hasText: 'order:created' }).first().waitFor();
+});
+
+test('a wrong operator token stays outside', async () => {
+  const { page } = await atTheDoor('guess');
+  await page.getByText('The node does not accept this token.').waitFor();
+  await page.getByRole('link', { name: 'Events' }).click();
+  expect(await page.getByRole('region', { name: 'Event feed' }).count()).toBe(0);
 });

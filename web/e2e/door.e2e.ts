@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { DoorTicket, Pass, StaffLink } from '../src/lib/schema';
-import { expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './payments/scene';
+import { expectReconciled, openShop, Purchase } from './payments/scene';
 import { Caller, type Settings } from './payments/shop';
 import { card_numbers, interceptStripe } from './stripe/inBrowser';
 import { openBrowser, Visitor } from './support/browser';
@@ -50,7 +50,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
   const inbox = await Inbox.start();
   onTestFinished(() => inbox.stop());
   const mail = Object.fromEntries(inbox.args().filter((each) => each !== '--set').map((each) => each.split('='))) as Settings;
-  const shop = await openShop({ nodes: 3, settings: { ...mail, 'cluster.election': '3s' } });
+  const shop = await openShop({ withPage: true, nodes: 3, settings: { ...mail, 'cluster.election': '3s' } });
   const seller = await shop.person();
   const ticket = await seller.ok('POST', '/api/tickets', { title: 'Łódź Jazz 春の音楽会', price: 40 });
   const [ann, ben, staff] = [await arrive(shop.node(0).url), await arrive(shop.node(1).url, phone), await arrive(shop.node(2).url, phone)];
@@ -114,7 +114,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
 });
 
 test('two offline scanners lose no scan across a reload, a 503 and a lost response, and show their conflicts', { timeout: 300_000 }, async () => {
-  const shop = await openShop();
+  const shop = await openShop({ withPage: true });
   const [north, south] = [await arrive(shop.node().url), await arrive(shop.node().url, phone)];
   await north.signUpByForm();
   const seller = new Caller(north.url, { Cookie: (await north.context.cookies()).map(({ name, value }) => `${name}=${value}`).join('; ') });
@@ -165,17 +165,4 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   expect(sent).toBeGreaterThan(4);
   expect(await south.page.getByRole('region', { name: 'Conflicts (2)' }).innerText()).toMatch(/offline at .* by Scanner \w+\s+Already admitted at .* by North/);
   await inspect(south.page, 'door-conflicts');
-});
-
-test('with payouts, the reseller is paid the price less the fee, and the seller keeps the first sale', async () => {
-  const shop = await openShop({ settings: with_connect });
-  const [first, second] = [await onboardedSeller(shop), await onboardedSeller(shop)];
-  const { ticketId } = await Purchase.paid(shop, { seller: first.seller, buyer: second.seller });
-  await second.seller.ok('POST', `/api/tickets/${ticketId}/resale`, { price: 30 });
-  const resale = await Purchase.paid(shop, { seller: second.seller, ticketId });
-  expect([first.account.balance, second.account.balance]).toEqual([1900, 2850]);
-  expect((await resale.refund({}, first.seller)).status).toBe(401);
-  expect((await resale.refund({}, second.seller)).status).toBe(401);
-  expect((await resale.buyer.call('POST', `/api/tickets/${ticketId}/resale`, { price: 30 })).code).toBe('seller_not_ready');
-  await expectReconciled(shop);
 });

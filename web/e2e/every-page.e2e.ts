@@ -1,32 +1,18 @@
 // What every page owes everybody, whatever it shows: contrast, labels, room on a small phone, and
 // that its address works as a plain link.
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { everyPage } from './support/everyPage';
 import { withNode } from './support/house';
+import { accessibilityViolations } from './support/inspect';
+import { is_long_run } from './support/longRun';
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const desktop = { width: 1280, height: 900 };
 const small_phone = { width: 320, height: 640 }; // the narrowest that WCAG asks for (1.4.10)
 
-interface AxeResults {
-  violations: { id: string; nodes: { html: string; failureSummary: string }[] }[];
-}
-
 const house = withNode();
 
-/** The quick run alternates between the themes, and the long run checks each page in both. */
-const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => !process.env.USHER_E2E_QUICK || theme === index % 2);
-
-async function violations(page: Page): Promise<string[]> {
-  await page.evaluate(axe);
-  const results = await page.evaluate(() => (window as unknown as { axe: { run: () => Promise<AxeResults> } }).axe.run());
-  return results.violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)} ${failureSummary}`),
-  );
-}
+/** The default run alternates between the themes, and the long run checks each page in both. */
+const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => is_long_run || theme === index % 2);
 
 test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 600_000 }, async () => {
   const { places, visit } = await everyPage(house);
@@ -36,7 +22,7 @@ test('every page: no rule of accessibility is broken in either theme, and none i
     for (const colorScheme of themesOf(index)) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-      found.push(...(await violations(page)).map((violation) => `${place.name} ${colorScheme} ${violation}`));
+      found.push(...(await accessibilityViolations(page)).map((violation) => `${place.name} ${colorScheme} ${violation}`));
     }
     await page.setViewportSize(small_phone);
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
@@ -74,10 +60,11 @@ test('motion only for those who want it', async () => {
   }
 });
 
-test('the guard of these tests works: a breach of the policy and a script error are noticed', async () => {
+test('the guard of these tests works: a missing label, a breach of the policy and a script error are noticed', async () => {
   const visitor = await house.visitor();
   await visitor.goto('/');
   await visitor.page.evaluate(() => {
+    document.body.append(document.createElement('input'));
     const inline = document.createElement('script');
     inline.textContent = 'window.injected = true';
     document.head.append(inline);
@@ -88,5 +75,6 @@ test('the guard of these tests works: a breach of the policy and a script error 
   await expect.poll(() => visitor.problems).toHaveLength(2);
   expect(visitor.problems.join()).toMatch(/Content Security Policy/);
   expect(await visitor.page.evaluate(() => 'injected' in window)).toBe(false);
+  expect(await accessibilityViolations(visitor.page)).toContainEqual(expect.stringMatching(/^label: <input>/));
   visitor.problems.length = 0;
 });

@@ -33,7 +33,7 @@ async function keep(name: string, first: Locator, last = first): Promise<void> {
 
 /** An approved theatre with payouts and invoice details, whose owner is signed in. */
 async function openTheatre(): Promise<{ shop: Shop; owner: Visitor; api: Client }> {
-  const [shop, browser] = await Promise.all([openShop({ production: true, settings: { ...payoutSettings('held'), 'payments.currency': 'eur' } }), openBrowser()]);
+  const [shop, browser] = await Promise.all([openShop({ withPage: true, production: true, settings: { ...payoutSettings('held'), 'payments.currency': 'eur' } }), openBrowser()]);
   onTestFinished(() => browser.close());
   const { url } = shop.node();
   const owner = await Visitor.arrive(browser, url, 'office@example.com', { viewport: desk, timezoneId: 'Europe/Berlin', locale: 'en-GB' });

@@ -95,7 +95,7 @@ async function sellForCash(page: Page, category: string, count: number, total: n
 
 test('a theatre runs twelve nights, and its invoices, reports, payouts and books agree to the cent', { timeout: 600_000 }, async () => {
   const settings = { ...payoutSettings('held'), 'payments.platform_fee_basis_points': 100 * commission_percent, 'payments.currency': 'eur' };
-  const [shop, browser] = await Promise.all([openShop({ production: true, settings }), openBrowser()]);
+  const [shop, browser] = await Promise.all([openShop({ withPage: true, production: true, settings }), openBrowser()]);
   onTestFinished(() => browser.close());
   const arrive = async (name: string): Promise<Visitor> => {
     const visitor = await Visitor.arrive(browser, shop.node().url, newEmail(name), phone);

@@ -5,6 +5,7 @@ import type { Pass } from '../src/lib/schema';
 import type { Client } from './support/client';
 import { withNode } from './support/house';
 import { inspect } from './support/inspect';
+import { is_long_run } from './support/longRun';
 import { samplePlan } from './support/samplePlan';
 
 const house = withNode();
@@ -80,7 +81,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await inspect(page, 'shows-sales');
 });
 
-test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
+test.runIf(is_long_run)('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
   const [seller, api] = await house.signedIn('seller', { ...phone, timezoneId: 'America/Los_Angeles' });
   const { page } = seller;
   const { id } = await api.send('POST', '/api/shows', { ...details, saleOpensAt: '2047-03-01T10:00', categories: [{ name: 'Stalls', price: 9 }] });

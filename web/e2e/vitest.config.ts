@@ -1,19 +1,17 @@
-// End-to-end tests: real browsers against a real node. USHER_BIN names the binary; the page must
-// have been built (npm run build).
+// End-to-end tests against a real node, whose program USHER_BIN names. A NAME.e2e.ts needs Chromium and the
+// built page (npm run build), and a NAME.api.ts needs neither. NAME.long.* run only with USHER_TEST_LONG=1.
 import { defineConfig } from 'vitest/config';
-
-// Typography, many tabs, the example application and a whole season are slow, and run with the long tests.
-const long = ['e2e/reading.e2e.ts', 'e2e/tabs.e2e.ts', 'e2e/blog.e2e.ts', 'e2e/season.e2e.ts'];
+import { is_long_run } from './support/longRun';
 
 export default defineConfig({
   test: {
-    include: ['e2e/**/*.e2e.ts'],
-    exclude: process.env.USHER_E2E_QUICK ? long : [],
+    include: ['e2e/**/*.{e2e,api}.ts'],
+    exclude: is_long_run ? [] : ['**/*.long.*'],
     setupFiles: ['e2e/support/checkResponses.ts'],
     environment: 'node',
     fileParallelism: false, // each file has a node and a browser of its own: two would be slow twice
     testTimeout: 120_000, // a busy machine is slow, not wrong
     hookTimeout: 120_000,
-    expect: { poll: { timeout: 30_000 } },
+    expect: { poll: { timeout: 30_000, interval: 100 } },
   },
 });

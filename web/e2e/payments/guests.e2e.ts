@@ -18,7 +18,7 @@ let show: string;
 beforeAll(async () => {
   [browser, inbox] = await Promise.all([openBrowser(), Inbox.start()]);
   const mail = inbox.args().filter((each) => each !== '--set').map((each) => each.split('=') as [string, string]);
-  shop = await Shop.open({ settings: { ...quick, ...Object.fromEntries(mail), 'payments.methods': 'card, paypal', 'log.access': true } });
+  shop = await Shop.open({ withPage: true, settings: { ...quick, ...Object.fromEntries(mail), 'payments.methods': 'card, paypal', 'log.access': true } });
   await shop.operator.ok('PUT', '/api/admin/shop', { name: 'Stadttheater am Marktplatz', colour: '#ffee00' });
   await shop.operator.ok('PUT', '/api/admin/shop/pages/terms', { text: 'Latecomers wait for the interval.' });
   const seller = await shop.person();

@@ -7,13 +7,15 @@ import type { ErrorEntry } from '../../src/lib/schema';
 import { type StandInOptions, StripeStandIn } from '../stripe/standIn';
 import { webhook_secret } from '../stripe/webhooks';
 import { Client, newEmail } from '../support/client';
-import { freePort, Node, operator_token, repository, shopBinary } from '../support/node';
+import { builtPage, freePort, Node, operator_token, repository, shopBinary } from '../support/node';
 
 export type Settings = Record<string, string | number | boolean>;
 
 export interface ShopOptions {
   nodes?: number;
   production?: boolean;
+  /** By default the nodes serve only the API. */
+  withPage?: boolean;
   /** 'sent' (the default): Stripe delivers events. 'manual': the test does. 'off': the nodes have no secret. */
   webhooks?: 'sent' | 'manual' | 'off';
   settings?: Settings;
@@ -78,7 +80,7 @@ export class Shop {
       const links = await Promise.all(Array.from({ length: options.nodes ?? 1 }, async () => `127.0.0.1:${await freePort()}`));
       for (const index of links.keys()) {
         const cluster = links.length > 1 ? ['--set', `cluster.first_nodes=${links.join()}`, '--set', `cluster.node=${index + 1}`] : [];
-        shop.nodes.push(await Node.prepare(shopBinary(), ['--web', join(repository, 'web/dist'), ...cluster], '/readyz'));
+        shop.nodes.push(await Node.prepare(shopBinary(), ['--set', `web.folder=${options.withPage ? builtPage() : ''}`, ...cluster], '/readyz'));
       }
       await Promise.all(shop.nodes.map((node) => shop.resume(node)));
     } catch (error) {

@@ -11,6 +11,7 @@ import { openBrowser, Visitor } from '../support/browser';
 import { newEmail } from '../support/client';
 import { exportJournal, hledgerObjections } from '../support/hledger';
 import { inspect } from '../support/inspect';
+import { is_long_run } from '../support/longRun';
 import { operator_token } from '../support/node';
 import { approve, expectReconciled, onboardedSeller, openShop, with_connect } from './scene';
 import { Caller, type Shop } from './shop';
@@ -80,7 +81,7 @@ async function decide(list: Scope, [open, submit]: [RegExp, string], isForShow: 
 }
 
 test('two shows sell with a resale and a dispute, one is cancelled, the other is paid out, and all books agree', { timeout: 400_000 }, async () => {
-  const shop = await openShop({ nodes: 3, production: true, stripe: { limits: default_limits }, settings });
+  const shop = await openShop({ withPage: true, nodes: 3, production: true, stripe: { limits: default_limits }, settings });
   const { ledger, webhooks } = shop.stripe;
   const [seller, ann, operator] = [await arrive(shop, 'seller', 0), await arrive(shop, 'ann', 1, phone), await arrive(shop, 'operator', 2)];
   const [ben, cleo] = [(await shop.person()).at(shop.node(1)), (await shop.person()).at(shop.node(2))];
@@ -220,8 +221,8 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   expect([seller, ann, operator].flatMap(({ problems }) => problems)).toEqual([]);
 });
 
-test.runIf(process.env.USHER_TEST_LONG)('a resale is undone, a ticket is voided, and the operator settles the debts of a show that was paid out', { timeout: 400_000 }, async () => {
-  const shop = await openShop({ production: true, settings });
+test.runIf(is_long_run)('a resale is undone, a ticket is voided, and the operator settles the debts of a show that was paid out', { timeout: 400_000 }, async () => {
+  const shop = await openShop({ withPage: true, production: true, settings });
   const { ledger } = shop.stripe;
   const [ann, operator] = [await arrive(shop, 'ann', 0, phone), await arrive(shop, 'operator', 0, phone)];
   const [{ seller, account }, ben, annApi] = [await onboardedSeller(shop), await shop.person(), await signUp(ann)];

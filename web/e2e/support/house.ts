@@ -19,6 +19,10 @@ export function withBlog(): House {
   return openedFor(new House(() => Node.startBlog()));
 }
 
+// The houses of one file share a browser.
+let sharedBrowser: Promise<Browser> | undefined;
+afterAll(async () => (await sharedBrowser)?.close());
+
 function openedFor(house: House): House {
   beforeAll(() => house.open());
   afterAll(() => house.close());
@@ -39,12 +43,11 @@ export class House {
   constructor(private readonly start: () => Promise<Node>) {}
 
   async open(): Promise<void> {
-    const [node, browser] = await Promise.all([this.start(), openBrowser()]);
+    const [node, browser] = await Promise.all([this.start(), (sharedBrowser ??= openBrowser())]);
     this.opened = { node, browser };
   }
 
   async close(): Promise<void> {
-    await this.opened?.browser.close();
     await this.opened?.node.stop();
   }
 

@@ -23,6 +23,12 @@ function binary(name: string): string {
 
 export const shopBinary = (): string => (process.env.USHER_BIN ? resolve(process.env.USHER_BIN) : binary('usher'));
 
+export function builtPage(): string {
+  const dist = join(repository, 'web/dist');
+  if (!existsSync(dist)) throw new Error('the page is not built: npm run build');
+  return dist;
+}
+
 /** Below those that the system gives to connections: it is still free when its node comes back. */
 export async function freePort(): Promise<number> {
   for (;;) {
@@ -55,9 +61,7 @@ export class Node {
 
   /** `args` go to `usher serve`, such as --order-ttl 3s. */
   static async start(...args: string[]): Promise<Node> {
-    const dist = join(repository, 'web/dist');
-    if (!existsSync(dist)) throw new Error('the page is not built: npm run build');
-    return Node.serve(shopBinary(), ['--web', dist, ...args], '/readyz');
+    return Node.serve(shopBinary(), ['--web', builtPage(), '--set', 'journal.shard_count=4', '--set', 'accounts.scrypt_n=1024', ...args], '/readyz');
   }
 
   /** The second application, with its own page. */

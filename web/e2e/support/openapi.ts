@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
-import { parse } from 'yaml';
+import { cached } from '../../scripts/cached';
 import { repository } from './node';
 
 export interface Exchange {
@@ -55,9 +55,9 @@ function closeChildren(schema: Schema): Schema {
 }
 
 // Each schema is registered under its name, so that it is compiled once.
-const source = readFileSync(join(repository, 'docs/openapi.yaml'), 'utf8');
-const { paths, components } = parse(source.replaceAll(/#\/components\/(schemas|responses)\//g, '')) as Description;
-const ajv = new Ajv2020({ allErrors: true, strictTypes: false, keywords: ['example', 'discriminator'] });
+const source = readFileSync(join(repository, 'docs/openapi.yaml'), 'utf8').replaceAll(/#\/components\/(schemas|responses)\//g, '');
+const { paths, components } = await cached(['yaml', source], async () => (await import('yaml')).parse(source) as Description);
+const ajv = new Ajv2020({ allErrors: true, strictTypes: false, inlineRefs: false, code: { optimize: false }, keywords: ['example', 'discriminator'] });
 addFormats(ajv);
 for (const [name, schema] of Object.entries(components.schemas)) ajv.addSchema(closeChildren(schema), name);
 

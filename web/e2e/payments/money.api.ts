@@ -2,8 +2,8 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { OpenDispute, Pass } from '../../src/lib/schema';
 import { addressOf, openInbox } from './inbox';
-import { expectBooksAgree, Parties, payoutSettings } from './parties';
-import { openShop, quick } from './scene';
+import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
+import { onboardedSeller, openShop, Purchase, quick } from './scene';
 import { Shop } from './shop';
 
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
@@ -202,4 +202,40 @@ test('an appeal is listed and mailed with its deadline until it is decided', asy
   await inbox.take(payee, /^Appeal lost/);
   await expect.poll(listed).toEqual([]);
   await expectBooksAgree(shop);
+});
+
+test('a payment by hand during a dispute is recorded only on request, and no refund follows it', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { first, buy, places, cancelShow } = await Parties.gather(shop);
+  const { id, intent } = await buy(first, places(1));
+  shop.stripe.ledger.openDispute(intent);
+  await expect.poll(() => shop.operator.ok<unknown[]>('GET', '/api/admin/ledger/disputes')).toHaveLength(1);
+  await cancelShow();
+  await expect.poll(() => shop.operator.ok<unknown[]>('GET', '/api/admin/ledger/debts')).toHaveLength(1);
+  const path = `/api/admin/payments/${intent.metadata.payment}/settle`;
+  const verdict = { orderId: id, verdict: 'refunded', note: 'By bank' };
+  await expect(shop.operator.ok('POST', path, verdict)).rejects.toThrow('despiteDispute');
+  await shop.operator.ok('POST', path, { ...verdict, despiteDispute: true });
+  expect(await booksOf(shop)).toMatchObject({ owed: 0 });
+});
+
+// Stripe reports the dispute while the cluster is still at the version of release 0.3.0.
+test('a seller who is told of an old reversal also hears that its dispute was won on appeal', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ nodes: 3, settings: { ...payoutSettings('direct'), ...mail, 'cluster.version_max': 12 } });
+  const { ledger } = shop.stripe;
+  const { seller, account } = await onboardedSeller(shop);
+  const address = await addressOf({ caller: seller });
+  const { id, intent, sale } = await Purchase.paid(shop, { seller });
+  const dispute = ledger.openDispute(intent);
+  ledger.closeDispute(dispute, 'lost');
+  await expect.poll(() => account.balance).toBe(0);
+  await expect.poll(sale).toMatchObject({ disputes: [{ status: 'lost' }], payout: { debt: 0 } });
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  await expect.poll(sale).toMatchObject({ disputes: [{ status: 'won' }] });
+
+  await shop.restart({ settings: { 'cluster.version_max': 0 } });
+  await expect.poll(async () => (await shop.operator.call('GET', '/api/admin/ledger')).body).toMatchObject({ hasUnopenedBooks: false });
+  for (const subject of [/^Payout taken back/, /^Dispute closed/]) expect((await inbox.take(address, subject)).text).toContain(`The order is ${id}`);
 });

@@ -4,7 +4,7 @@ import type { SellerBalance } from '../../src/lib/schema';
 import type { BalanceTransaction, Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
 import { booksOf, expectBooksAgree, Parties, type Party, payoutSettings } from './parties';
-import { expectReconciled, openShop } from './scene';
+import { expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
 
 const transfer = 'POST /v1/transfers';
 const in_euros = { settlement: { currency: 'eur', rate: 0.8 } };
@@ -147,4 +147,17 @@ test('a transfer that Stripe completes after its payee was blocked is posted dur
   await runPayouts();
   expect((await shop.reconcile()).output).not.toContain('(repaired)');
   await expectBooksAgree(shop);
+});
+
+test('with payouts, the reseller is paid the price less the fee, and the seller keeps the first sale', async () => {
+  const shop = await openShop({ settings: with_connect });
+  const [first, second] = [await onboardedSeller(shop), await onboardedSeller(shop)];
+  const { ticketId } = await Purchase.paid(shop, { seller: first.seller, buyer: second.seller });
+  await second.seller.ok('POST', `/api/tickets/${ticketId}/resale`, { price: 30 });
+  const resale = await Purchase.paid(shop, { seller: second.seller, ticketId });
+  expect([first.account.balance, second.account.balance]).toEqual([1900, 2850]);
+  expect((await resale.refund({}, first.seller)).status).toBe(401);
+  expect((await resale.refund({}, second.seller)).status).toBe(401);
+  expect((await resale.buyer.call('POST', `/api/tickets/${ticketId}/resale`, { price: 30 })).code).toBe('seller_not_ready');
+  await expectReconciled(shop);
 });
