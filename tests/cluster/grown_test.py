@@ -8,7 +8,8 @@ from contextlib import ExitStack
 from datetime import datetime
 from pathlib import Path
 
-from loopback import BUILD, Node, eventually, usher
+from loopback import Node, eventually, usher
+from node_process import clock_ahead
 
 
 def start(*nodes):
@@ -289,10 +290,7 @@ class Clock(Case):
         for node in nodes:
             node.settings["orders.lifetime"] = "5s"
         for node in (two, three):
-            node.env.update(
-                LD_PRELOAD=str(BUILD / "tests" / "integration" / "libusher_other_clock.so"),
-                USHER_TEST_CLOCK_AHEAD_S=str(8 * 3600), USHER_TEST_CLOCK_CORRECTED=str(corrected),
-                ASAN_OPTIONS="verify_asan_link_order=0")
+            node.env.update(clock_ahead(8 * 3600), USHER_TEST_CLOCK_CORRECTED=str(corrected))
         one.start()
         grow(*nodes)
 

@@ -11,6 +11,10 @@ import sys
 import time
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+
+from node_process import NodeProcess  # noqa: E402
+
 SKIPPED = 77  # the status that ctest takes for "skipped"
 NETWORK = "10.77.0"
 OWN_ADDRESS = f"{NETWORK}.254"
@@ -66,7 +70,7 @@ class Host:
         self.data = self.disk / "data"
         self.faults = ROOM / f"{self.name}.faults"  # what tests/integration/support/faulty_io reads
         self.disk_faults: list[str] = []  # its rules
-        self.child: subprocess.Popen | None = None
+        self.child: NodeProcess | None = None
         self.may_fail = False  # its disk was full since it was started
         self.is_leaving = self.has_left = False  # a removed node exits, and refuses to start
         self.strange_ends: list[str] = []
@@ -108,31 +112,27 @@ class Host:
             return
         with open(self.log, "ab") as log:
             log.write(f"---- started at {time.strftime('%H:%M:%S')}\n".encode())
-            log.flush()
-            self.log_began = log.tell()
-            self.child = subprocess.Popen(
-                ["nsenter", f"--net=/run/netns/{self.name}", self.program, *self.arguments],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self.env)
+        self.child = NodeProcess(
+            ["nsenter", f"--net=/run/netns/{self.name}", self.program, *self.arguments],
+            self.env, self.log)
 
     def kill(self) -> None:
         if self.is_running():
-            self.child.kill()
-            self.child.wait()
+            self.child.crash()
             self.child = None
 
     def end(self) -> None:
         """As its service manager would."""
         if not self.is_running():
             return
-        self.child.terminate()
+        child, self.child = self.child, None
         try:
-            status = self.child.wait(STOP_SECONDS_MAX)
+            status = child.stop(STOP_SECONDS_MAX)
         except subprocess.TimeoutExpired:
             self.strange_ends.append(f"SIGTERM did not end node {self.number}")
-            return self.kill()
-        self.child = None
+            return
         # Before its first word it does not listen to signals yet, and has nothing to close.
-        has_begun = self.log.stat().st_size > self.log_began
+        has_begun = bool(child.log())
         is_well = status in (0, -signal.SIGKILL) or (status == -signal.SIGTERM and not has_begun)
         if not is_well and not self.may_fail:
             self.strange_ends.append(f"node {self.number} has ended with {status} after SIGTERM")

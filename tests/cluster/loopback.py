@@ -8,30 +8,31 @@ import json
 import os
 import socket
 import subprocess
+import sys
 import threading
 import time
 from contextlib import suppress
 from pathlib import Path
 
-from clients import JWT_KEY, cookie
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
 
-ROOT = Path(__file__).resolve().parents[2]
-BUILD = Path(os.environ.get("USHER_BUILD", ROOT / "build" / "release"))
+import node_process  # noqa: E402
+from clients import JWT_KEY, cookie  # noqa: E402
+from node_process import (ROOT, TIMEOUT_S, NodeProcess, reserved_socket, set_flags,  # noqa: E402
+                          usher_binary, why_not_ready)
+
+BINARY = usher_binary()
 TOKEN = "the operator token of the cluster tests"
 ENV = {**os.environ, "JWT_KEY": JWT_KEY, "USHER_OPERATOR_TOKEN": TOKEN}
 
 
-def eventually(condition, seconds=90):
-    deadline = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < deadline, "timed out"
-        time.sleep(0.2)
-    return result
+def eventually(condition, seconds=1.5 * TIMEOUT_S):
+    return node_process.eventually("a condition", condition, seconds, pause_s=0.1)
 
 
 def usher(*arguments):
     """Returns the exit status and all output."""
-    done = subprocess.run([BUILD / "usher", *map(str, arguments)], env=ENV, text=True,
+    done = subprocess.run([BINARY, *map(str, arguments)], env=ENV, text=True,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=240)
     return done.returncode, done.stdout
 
@@ -40,9 +41,7 @@ class Port:
     """Stays bound, so that no other test gets it between two starts of a node."""
 
     def __init__(self, stack):
-        self.socket = stack.enter_context(socket.socket())
-        self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        self.socket.bind(("127.0.0.1", 0))
+        self.socket = stack.enter_context(reserved_socket())
         self.pair = self.socket.getsockname()
         self.address = "%s:%d" % self.pair
 
@@ -88,9 +87,9 @@ class Node:
         self.data, self.log = folder / f"node-{number}", folder / f"node-{number}.log"
         self.http = Port(stack)
         self.url = f"http://{self.http.address}"
-        self.program, self.env = BUILD / "usher", dict(ENV)
+        self.program, self.env = BINARY, dict(ENV)
         self.config = ROOT / "config" / "course.toml"
-        self.settings = {"journal.shard_count": 4, "log.access": "false"}
+        self.settings = {"journal.shard_count": 4, "accounts.scrypt_n": 1024, "log.access": "false"}
         stack.callback(self.kill)
 
     def take_new_address(self):
@@ -99,17 +98,13 @@ class Node:
         self.settings["cluster.advertise"] = self.proxy.address
 
     def start(self):
-        command = [self.program, "serve", "--config", self.config,
-                   "--data", self.data, "--listen", self.http.address]
-        for name, value in self.settings.items():
-            command += ["--set", f"{name}={value}"]
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(command, env=self.env, stdout=log, stderr=log)
+        self.process = NodeProcess(
+            [self.program, "serve", "--config", self.config, "--data", self.data,
+             "--listen", self.http.address, *set_flags(self.settings)], self.env, self.log)
 
     def kill(self):
         if self.process:
-            self.process.kill()
-            self.process.wait()
+            self.process.crash()
 
     def ask(self, method, path, body=None, user="seller", headers=()):
         """Returns status, JSON body and headers; status 0 if the node does not answer."""
@@ -132,7 +127,7 @@ class Node:
         return self.create("/api/tickets", {"title": title, "price": 20}, "seller")
 
     def is_ready(self):
-        return self.ask("GET", "/readyz")[0] == 200
+        return not why_not_ready(self.http.pair[1])
 
     def hint(self):
         return str(self.ask("GET", "/readyz")[1])

@@ -80,7 +80,7 @@ class SixNodes(PartialCase):
         for node in nodes:
             node.env["USHER_DATA_KEY"] = "the data key of the outage tests"
             node.settings |= {
-                "api.strict": "true", "accounts.scrypt_n": 1024, "auth.sign_out_delay_max": "1s",
+                "api.strict": "true", "auth.sign_out_delay_max": "1s",
                 "orders.live_per_buyer_max": 20, "orders.unpaid_places_max": 50,
                 "payments.connect": "true", "payments.hold_payouts": "true",
                 "mail.enabled": "true", "mail.folder": self.folder / "mail",

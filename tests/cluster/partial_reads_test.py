@@ -4,7 +4,6 @@ import http.server
 import json
 import re
 import socket
-import subprocess
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -12,7 +11,8 @@ from contextlib import suppress
 from urllib.parse import quote
 
 from grown_test import kill, start
-from loopback import BUILD, TOKEN, eventually
+from loopback import BINARY, TOKEN, eventually
+from node_process import NodeProcess
 from placement_test import WAIT, PlacementCase, holdings, load, settle
 from show_orders_test import in_seconds
 
@@ -369,12 +369,10 @@ class Blog(PlacementCase):
         nodes = self.nodes(5)
         peers = ",".join(node.proxy.target.address for node in nodes)
         for node in nodes:
-            with open(node.log, "ab") as log:
-                node.process = subprocess.Popen(
-                    [BUILD / "usher-blog", "serve", "--data", node.data,
-                     "--listen", node.http.address, "--first-nodes", peers,
-                     "--node", str(node.number), "--moderation", "off"],
-                    env=node.env, stdout=log, stderr=log)
+            node.process = NodeProcess(
+                [BINARY.with_name("usher-blog"), "serve", "--data", node.data,
+                 "--listen", node.http.address, "--first-nodes", peers,
+                 "--node", node.number, "--moderation", "off"], node.env, node.log)
         settle(*nodes)
         stream = Stream(nodes[0], "/events")
         posts = [ok(node, "POST", "/posts", {"title": "Post"})["id"] for node in nodes * 2]

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from grown_test import Case, kill, start
-from loopback import BUILD, ROOT, TOKEN, eventually
+from loopback import BINARY, ROOT, TOKEN, eventually
 
 SHARDS = 12
 WAIT = ("--wait", "1m")
@@ -90,14 +90,13 @@ def start_former(node):
 
 
 def start_current(node):
-    node.program, node.config = BUILD / "usher", ROOT / "config/course.toml"
+    node.program, node.config = BINARY, ROOT / "config/course.toml"
     del node.settings["cluster.version_max"]
     node.start()
 
 
 def upgrade(node):
-    node.process.terminate()
-    assert node.process.wait(60) == 0
+    assert node.process.stop() == 0
     start_current(node)
 
 

@@ -1,34 +1,30 @@
 """Runs an usher binary of any release and talks to it over HTTP."""
-import atexit
 import contextlib
 import http.client
 import json
 import os
 import re
-import socket
 import subprocess
+import sys
 import tarfile
 import tempfile
 import time
 from dataclasses import dataclass, field
 from email.message import Message
 from pathlib import Path
-from typing import Any, Callable, Iterator
+from typing import Any, Iterator
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+
+from node_process import (TIMEOUT_S, NodeProcess, clock_ahead, eventually,  # noqa: E402
+                          reserved_port, set_flags, why_not_ready)
 
 JWT_KEY = "the-key-of-the-compatibility-fixtures"
 OPERATOR = {"Authorization": "Bearer operator-of-the-fixtures"}
 SECRETS = {"JWT_KEY": JWT_KEY, "STRIPE_KEY": "sk_test_fixtures",
            "USHER_OPERATOR_TOKEN": "operator-of-the-fixtures"}
 SMALL = {"journal.shard_count": "4", "accounts.scrypt_n": "1024", "orders.lifetime": "1d"}
-TIMEOUT_S = 60
-
-
-def eventually(what: str, probe: Callable[[], Any]) -> Any:
-    deadline = time.monotonic() + TIMEOUT_S
-    while not (found := probe()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.02)
-    return found
+CHEAP = SMALL | {"accounts.scrypt_r": "1"}  # for tests that sign up many people
 
 
 @dataclass
@@ -51,17 +47,12 @@ class Answer:
 
 
 class Node:
-    def __init__(self, process: subprocess.Popen[bytes], log_file: Path) -> None:
+    def __init__(self, process: NodeProcess) -> None:
         self.process = process
-        self.log_file = log_file
-        self.port = int(eventually("the node to listen", self._announced_port)[1])
-
-    def _announced_port(self) -> re.Match[str] | None:
-        assert self.process.poll() is None, f"the node exited:\n{self.log()}"
-        return re.search(r"Usher serves http://127\.0\.0\.1:(\d+)\s", self.log())
+        self.port = process.wait_for_port()
 
     def log(self) -> str:
-        return self.log_file.read_text(errors="replace")
+        return self.process.log()
 
     def call(self, method: str, path: str, body: Any = None,
              headers: dict[str, str] | None = None, expect: int | None = None) -> Answer:
@@ -87,7 +78,7 @@ class Node:
         return self.call("POST", path, body, headers, expect)
 
     def wait_until_ready(self) -> None:
-        eventually("/readyz", lambda: self.call("GET", "/readyz").status == 200)
+        eventually("/readyz", lambda: not why_not_ready(self.port))
 
 
 @dataclass
@@ -103,8 +94,7 @@ class Program:
         """Also sets the program's clock to the time of the recording, so fixtures never expire."""
         with tarfile.open(file) as archive:
             archive.extractall(self.folder)
-        self.environment = {"LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
-                            "USHER_TEST_CLOCK_AHEAD_S": str(recorded_at + 2 - int(time.time()))}
+        self.environment = clock_ahead(recorded_at + 2 - int(time.time()))
 
     def run(self, *arguments: str) -> str:
         done = subprocess.run([str(self.binary), *arguments], cwd=self.folder, text=True,
@@ -115,17 +105,10 @@ class Program:
     @contextlib.contextmanager
     def serve(self, data: str, settings: dict[str, str], *arguments: str) -> Iterator[Node]:
         command = [str(self.binary), "serve", "--data", data, "--listen", "127.0.0.1:0",
-                   "--web", "", *arguments, *(f"--set={k}={v}" for k, v in settings.items())]
-        with tempfile.NamedTemporaryFile("ab") as log, subprocess.Popen(
-                command, cwd=self.folder, env=self._full_environment(),
-                stdout=log, stderr=log) as process:
-            try:
-                yield Node(process, Path(log.name))
-            except AssertionError:
-                print(f"log of {data}:\n{Path(log.name).read_text(errors='replace')[-3000:]}")
-                raise
-            finally:
-                process.terminate()
+                   "--web", "", *arguments, *set_flags(settings)]
+        with tempfile.NamedTemporaryFile() as log, NodeProcess(
+                command, self._full_environment(), Path(log.name), cwd=self.folder) as process:
+            yield Node(process)
 
 
 def without_machine_details(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
@@ -137,15 +120,6 @@ def pack(file: Path, folder: Path, directories: list[str]) -> None:
     with tarfile.open(file, "w:xz") as archive:
         for name in directories:
             archive.add(folder / name, name, filter=without_machine_details)
-
-
-def reserved_port() -> int:
-    """It stays bound without listening, so only a program that names it can get it."""
-    holder = socket.socket()
-    atexit.register(holder.close)
-    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    holder.bind(("127.0.0.1", 0))
-    return int(holder.getsockname()[1])
 
 
 def cluster_settings(size: int) -> list[dict[str, str]]:

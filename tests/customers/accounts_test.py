@@ -74,8 +74,7 @@ class Accounts(ShopCase):
                  for query in (order, self.ann.id)]
         shown += [self.node.get(path, OPERATOR).text
                   for path in ("/api/admin/audit", "/api/admin/mail", "/api/events?after=0")]
-        self.node.process.terminate()
-        self.node.process.wait()
+        self.node.process.stop()
         shown += [self.program.run("export", "data"), self.node.log(),
                   (self.folder / "data/sign_ins").read_text()]
         self.assertNotIn("ann@", "".join(shown).lower())

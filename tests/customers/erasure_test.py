@@ -25,8 +25,7 @@ class ErasureCase(ShopCase):
         eventually(f"the erasure in {data}", lambda: not traces_of(user.email, self.folder / data))
 
     def stop(self, node):
-        node.process.terminate()
-        node.process.wait()
+        node.process.stop()
 
 
 class OneNode(ErasureCase):

@@ -6,6 +6,7 @@ As a program, `serve` prints its port and then one JSON line per mail until its 
 import asyncio
 import email
 import email.policy
+import functools
 import json
 import subprocess
 import sys
@@ -16,6 +17,10 @@ from pathlib import Path
 from typing import Any, Callable
 
 from aiosmtpd.smtp import SMTP  # type: ignore
+
+# Without the cache, the library parses a header again each time it looks at it.
+POLICY = email.policy.strict.clone(
+    header_factory=functools.lru_cache(email.policy.strict.header_factory))
 
 
 @dataclass
@@ -30,7 +35,7 @@ class Mail:
 
 def parse(raw: bytes, recipient: str = "") -> Mail:
     parse_bytes: Any = email.message_from_bytes
-    message = parse_bytes(raw, policy=email.policy.strict)
+    message = parse_bytes(raw, policy=POLICY)
     pdf = b"".join(part.get_content() for part in message.iter_attachments())
     html = message.get_body(("html",))
     return Mail(recipient or str(message["To"]), str(message["Subject"]),

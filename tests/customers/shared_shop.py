@@ -8,7 +8,7 @@ from pathlib import Path
 
 from mail_server import MailServer
 from person import Person
-from program import OPERATOR, SMALL, Program, eventually
+from program import CHEAP, OPERATOR, Program, eventually
 
 
 def together(*actions):
@@ -24,7 +24,7 @@ class SharedShop(unittest.TestCase):
     def setUpClass(cls):
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.program = Program(Path(os.environ["USHER_BIN"]).resolve(), folder)
-        cls.settings = SMALL | {"rate.signups_per_minute_per_client": "0"} | cls.settings
+        cls.settings = CHEAP | {"rate.signups_per_minute_per_client": "0"} | cls.settings
         if cls.sends_mail:
             cls.mail_server = MailServer()
             cls.addClassCleanup(cls.mail_server.close)
@@ -49,8 +49,7 @@ class SharedShop(unittest.TestCase):
 
     def restart(self, settings=None):
         """Kills the node, so it has no time to finish any work."""
-        self.node.process.kill()
-        self.node.process.wait()
+        self.node.process.crash()
         self.start(settings)
         for person in self.people:
             person.node = self.node

@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/compat"))
 
 from mail_server import Mail, MailServer  # noqa: E402
-from program import OPERATOR, SMALL, Program, eventually, serve_cluster  # noqa: E402
+from program import CHEAP, OPERATOR, Program, eventually, serve_cluster  # noqa: E402
 
 PASSWORD = "first password"
 PUBLIC_URL = "https://tickets.example"
@@ -35,7 +35,7 @@ class ShopCase(unittest.TestCase):
     def start_mail_server(self, **options: Any) -> None:
         self.server = MailServer(**options)
         self.addCleanup(self.server.close)
-        self.settings = SMALL | {"mail.smtp_url": f"smtp://127.0.0.1:{self.server.port}",
+        self.settings = CHEAP | {"mail.smtp_url": f"smtp://127.0.0.1:{self.server.port}",
                                  "server.public_url": PUBLIC_URL}
 
     def start(self, settings: dict[str, str] | None = None, *arguments: str) -> None:
@@ -50,8 +50,7 @@ class ShopCase(unittest.TestCase):
         return list(nodes)
 
     def kill(self) -> None:
-        self.node.process.kill()
-        self.node.process.wait()
+        self.node.process.crash()
 
     def sign_up(self, email: str) -> User:
         answer = self.node.post("/api/users/signup", {"email": email, "password": PASSWORD})

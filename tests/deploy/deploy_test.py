@@ -14,7 +14,6 @@ import os
 import re
 import select
 import shutil
-import socket
 import ssl
 import subprocess
 import sys
@@ -26,6 +25,11 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+
+from node_process import NodeProcess, usher_binary  # noqa: E402
+from node_process import eventually as wait_for, reserved_port as free_port  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2]
 DEPLOY = SOURCE / "deploy"
@@ -48,27 +52,6 @@ def need(*programs):
 def check(holds, what):
     if not holds:
         raise AssertionError(what)
-
-
-def wait_for(what, condition):
-    deadline = time.monotonic() + WAIT_SECONDS_MAX
-    while time.monotonic() < deadline:
-        result = condition()
-        if result:
-            return result
-        time.sleep(0.05)
-    raise AssertionError(f"never: {what}")
-
-
-KEPT = []  # sockets that are bound and do not listen
-
-
-def free_port():
-    """The system gives it to nobody else; a server that listens there says that it may."""
-    KEPT.append(socket.socket())
-    KEPT[-1].setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    KEPT[-1].bind(("127.0.0.1", 0))
-    return KEPT[-1].getsockname()[1]
 
 
 def run(*command, **options):
@@ -116,18 +99,9 @@ def node(binary, folder, *more, listen="127.0.0.1:0"):
 @contextlib.contextmanager
 def serving(command, variables):
     """A running node's address."""
-    with child(command, stdout=subprocess.PIPE, env={**os.environ, **variables}) as process:
-        said = b""
-        deadline = time.monotonic() + WAIT_SECONDS_MAX
-        while time.monotonic() < deadline and process.poll() is None:
-            if select.select([process.stdout], [], [], 0.2)[0]:
-                said += os.read(process.stdout.fileno(), 4096)
-            found = re.search(rb"Usher serves (http://\S+)\n", said)
-            if found:
-                break
-        else:
-            raise AssertionError("the node did not start")
-        yield found.group(1).decode()
+    with tempfile.NamedTemporaryFile() as log, \
+            NodeProcess(command, {**os.environ, **variables}, Path(log.name)) as process:
+        yield f"http://127.0.0.1:{process.wait_for_port()}"
 
 
 class Shopper:
@@ -858,7 +832,8 @@ def main():
     fetched = arguments.build.resolve().parent / "kubernetes/programs/bin"  # by ./dev
     os.environ["PATH"] = f"{fetched}{os.pathsep}{os.environ['PATH']}"
     with tempfile.TemporaryDirectory(prefix="usher-deploy-") as folder:
-        tests[arguments.test](arguments.binary.resolve(), Path(folder), arguments.build.resolve())
+        tests[arguments.test](usher_binary(arguments.binary), Path(folder),
+                              arguments.build.resolve())
 
 
 if __name__ == "__main__":

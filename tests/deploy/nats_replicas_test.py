@@ -10,8 +10,9 @@ import unittest
 from pathlib import Path
 
 from deploy_test import OPERATOR, SOURCE, Shopper, child, fetch, free_port, node, skip, wait_for
+from node_process import usher_binary
 
-USHER, BRIDGE = sys.argv.pop(1), sys.argv.pop(1)
+USHER, BRIDGE = usher_binary(sys.argv.pop(1)), sys.argv.pop(1)
 SERVER = shutil.which("nats-server", path=f"{os.environ['PATH']}:{SOURCE}/build/nats/usr/sbin")
 
 

@@ -15,8 +15,9 @@ from pathlib import Path
 
 from deploy_test import (DEPLOY, SOURCE, Shopper, child, fetch, free_port, node, skip, use,
                          wait_for)
+from node_process import usher_binary
 
-BINARY = sys.argv.pop(1)
+BINARY = usher_binary(sys.argv.pop(1))
 NGINX = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin:{SOURCE}/build/nginx/usr/sbin")
 PAGES = 5000
 DEBIAN_DEFAULTS = "events { worker_connections 768; }\nhttp {\ninclude site.conf;\n}\n"

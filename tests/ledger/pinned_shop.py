@@ -4,6 +4,7 @@ import unittest
 from pathlib import Path
 
 from ledger_shop import DIRECT, LedgerShop
+from node_process import clock_ahead
 from program import cluster_settings, eventually
 
 
@@ -25,9 +26,7 @@ class PinnedShop(LedgerShop):
 
     def let_days_pass(self, days):
         """From the next restart on."""
-        self.program.environment = {"LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
-                                    "ASAN_OPTIONS": "verify_asan_link_order=0",
-                                    "USHER_TEST_CLOCK_AHEAD_S": str(days * 86_400)}
+        self.program.environment = clock_ahead(days * 86_400)
 
     def upgrade(self):
         self.restart({"cluster.version_max": "0"})

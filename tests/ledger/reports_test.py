@@ -79,8 +79,7 @@ class WholeBooks(LedgerShop):
         self.check_statements()
         node = ("--node", f"http://127.0.0.1:{self.node.port}")
         exports = {form: self.export(form, *node) for form in ("csv", "hledger")}
-        self.node.process.terminate()
-        self.node.process.wait()
+        self.node.process.stop()
         self.assertEqual({form: self.export(form, "data") for form in exports}, exports)
         self.check_csv(exports["csv"])
         if not shutil.which("hledger"):

@@ -7,7 +7,8 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from meter import capped
-from route_case import IS_LONG, OPERATOR, WIDE, RouteCase, category, eventually, largest_show
+from route_case import OPERATOR, WIDE, RouteCase, category, eventually, largest_show
+from tiers import IS_LONG
 
 FLOOR = {"name": category(0), "price": 20, "capacity": 250_000}
 

@@ -5,9 +5,10 @@ from urllib.parse import quote
 
 from call import encode
 from cases import case_of
-from meter import capped, has_address_sanitizer, peak_mib
+from meter import capped, peak_mib
 from operations import OPERATIONS
-from route_case import IS_LONG, WIDE, RouteCase
+from route_case import WIDE, RouteCase
+from tiers import IS_LONG, IS_SANITIZED
 
 BODY_BYTES_MAX = 256 * 1024
 ERROR_BYTES_MAX = 64 * 1024
@@ -53,7 +54,7 @@ class LargestInput(RouteCase):
         peak_before = peak_mib(node)
         with capped(node, what, call.cpu_s, REQUEST_MIB_MAX):
             answer = call.send(operation)
-        if not has_address_sanitizer():
+        if not IS_SANITIZED:
             self.assertLessEqual(peak_mib(node), max(NODE_MIB_MAX, peak_before), what)
         return answer
 

@@ -1,20 +1,12 @@
 """A server's CPU time and peak memory, from /proc. Wall time says little on a loaded machine."""
 import contextlib
-import functools
-import mmap
 import os
-import re
 from pathlib import Path
+
+from tiers import IS_SANITIZED
 
 MIB = 1024 * 1024
 SANITIZER_SLOWDOWN = 15
-
-
-@functools.cache
-def has_address_sanitizer():
-    with open(os.environ["USHER_BIN"], "rb") as file:
-        with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as binary:
-            return binary.find(b"__asan_init") >= 0
 
 
 def cpu_seconds(node):
@@ -23,8 +15,7 @@ def cpu_seconds(node):
 
 
 def peak_mib(node):
-    status = Path(f"/proc/{node.process.pid}/status").read_text()
-    return int(re.search(r"VmHWM:\s*(\d+) kB", status)[1]) // 1024
+    return node.process.memory_bytes("VmHWM") // MIB
 
 
 @contextlib.contextmanager
@@ -36,7 +27,7 @@ def capped(node, what, cpu_s, growth_mib):
     cpu_before, peak_before = cpu_seconds(node), peak_mib(node)
     yield
     spent, grown = cpu_seconds(node) - cpu_before, peak_mib(node) - peak_before
-    if has_address_sanitizer():
+    if IS_SANITIZED:
         cpu_s *= SANITIZER_SLOWDOWN
     else:
         assert grown <= growth_mib, f"{what} took {grown} MiB; the cap is {growth_mib} MiB"

@@ -19,9 +19,11 @@ def blocks(text, indent, key):
     return re.findall(rf"^ {{{indent}}}({key}):(.*\n(?: {{{indent + 1}}}.*\n|\n)*)", text, re.M)
 
 
+PARAMETERS = dict(blocks(dict(blocks(TEXT, 2, "parameters"))["parameters"], 4, r"\w+"))
+
+
 def query_names(text):
-    shared = dict(blocks(dict(blocks(TEXT, 2, "parameters"))["parameters"], 4, r"\w+"))
-    text += "".join(shared[name] for name in re.findall(r"components/parameters/(\w+)", text))
+    text += "".join(PARAMETERS[name] for name in re.findall(r"components/parameters/(\w+)", text))
     return re.findall(r"name: (\w+)[,\s]+in: query", text)
 
 

@@ -1,6 +1,5 @@
 """A shop that makes the users, shows and orders that the cases of the routes need."""
 import itertools
-import os
 import sys
 from functools import cached_property
 from pathlib import Path
@@ -13,7 +12,6 @@ from stand_in import stand_in_url  # noqa: E402
 
 __all__ = ["OPERATOR", "PASSWORD", "PUBLIC_URL", "Answer", "RouteCase", "eventually"]
 
-IS_LONG = os.environ.get("USHER_TEST_LONG") == "1"
 WIDE = "\ufdfa"  # three bytes that become 18 characters when they are folded for comparison
 TITLE = WIDE * 200
 REASON = WIDE * 333

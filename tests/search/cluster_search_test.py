@@ -1,45 +1,42 @@
 """Every node finds a ticket at once, however its records got there. Usage: PROGRAM BUILD_FOLDER"""
-import json
-import os
+import re
 import signal
 import sys
 import tempfile
-import time
 import unittest
-import urllib.error
-import urllib.request
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(ROOT / "bench"))
+from node_process import ROOT, eventually, usher_binary
+from program import SMALL, Program, cluster_settings
 
-from harness.cluster import UsherCluster, figure  # noqa: E402
-from harness.processes import run_once  # noqa: E402
-from harness.systems import Context, Usher  # noqa: E402
+BINARY = usher_binary(Path(sys.argv.pop(1), "usher"))
+COURSE = f"--config={ROOT}/config/course.toml"
 
-BUILD = Path(sys.argv.pop(1)).resolve()
+
+def metric(node, name):
+    return float(re.search(rf"^{name} (\S+)$", node.get("/metrics").text, re.M)[1])
 
 
 class ClusterSearch(unittest.TestCase):
-    cookie = ""
+    def setUp(self):
+        self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
+        self.settings, self.nodes = cluster_settings(3), [None] * 3
+
+    def start(self, *indexes):
+        for index in indexes:
+            self.nodes[index] = self.enterContext(
+                self.program.serve(f"node{index}", SMALL | self.settings[index], COURSE))
+        for index in indexes:
+            self.nodes[index].wait_until_ready()
 
     def ask(self, node, method, path, body=None, **headers):
         """Repeats only after 503, which an election may cause: never after a stale answer."""
-        request = urllib.request.Request(
-            f"http://127.0.0.1:{node.port}{path}", body and json.dumps(body).encode(),
-            {"Content-Type": "application/json", "Cookie": self.cookie, **headers}, method=method)
-        deadline = time.monotonic() + 60
-        while True:
-            try:
-                with urllib.request.urlopen(request, timeout=60) as reply:
-                    if cookies := reply.headers.get_all("Set-Cookie"):
-                        self.cookie = "; ".join(each.split(";")[0] for each in cookies)
-                    return json.load(reply)
-            except urllib.error.HTTPError as error:
-                if error.code != 503 or time.monotonic() > deadline:
-                    raise
-                time.sleep(0.1)
+        def attempt():
+            answer = node.call(method, path, body, self.session | headers)
+            return answer.status != 503 and answer
+        answer = eventually("a leader", attempt)
+        self.assertLess(answer.status, 300, answer.text)
+        return answer.json
 
     def create(self, node, title):
         return self.ask(node, "POST", "/api/tickets", {"title": title, "price": 5},
@@ -48,47 +45,44 @@ class ClusterSearch(unittest.TestCase):
     def edit(self, node, ticket, title):
         self.ask(node, "PUT", f"/api/tickets/{ticket}", {"title": title, "price": 5})
 
-    def expect(self, cluster, query, ids):
-        for node in reversed(cluster.nodes):
+    def expect(self, query, ids):
+        for node in reversed(self.nodes):
             found = self.ask(node, "GET", f"/api/tickets?limit=20&q={query}")
             self.assertEqual([ticket["id"] for ticket in found], ids, query)
-            self.assertEqual(figure(node.port, "usher_search_scans_total"), 0)
+            self.assertEqual(metric(node, "usher_search_scans_total"), 0)
 
     def test_after_restore_replication_crash_and_snapshot_transfer(self):
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        context = Context(BUILD, folder, "0123456789abcdef" * 4, ROOT / "config" / "course.toml",
-                          ["--set=journal.shard_count=4"])
-        with Usher(context).start(folder) as alone:
-            self.ask(alone, "POST", "/api/users/signup",
-                     {"email": "seller@example.com", "password": "a long password"})
+        with self.program.serve("data", SMALL, COURSE) as alone:
+            account = {"email": "seller@example.com", "password": "a long password"}
+            self.session = alone.post("/api/users/signup", account).session
             quartet = self.create(alone, "Harbour Quartet, 14 June")
-        usher, backups = str(BUILD / "usher"), str(folder / "backups")
-        run_once([usher, "backup", str(folder / "data"), "--to", backups])
-        for number in (1, 2, 3):
-            run_once([usher, "restore", backups, str(folder / f"node-{number}" / "data")])
+        self.program.run("backup", "data", "--to", "backups")
+        for index in range(3):
+            self.program.run("restore", "backups", f"node{index}")
 
-        cluster = self.enterContext(UsherCluster(context).start(folder))
-        first, second, third = cluster.nodes
-        self.expect(cluster, "quartet+harbour", [quartet])
+        self.start(0, 1, 2)
+        _, second, third = self.nodes
+        self.expect("quartet+harbour", [quartet])
         yak = self.create(second, "Yak parade")
-        self.expect(cluster, "yak", [yak])
+        self.expect("yak", [yak])
         for day in range(9):
-            self.edit(cluster.nodes[day % 3], yak, f"Yak parade, day {day}")
-            self.expect(cluster, f"{day}+yak", [yak])
+            self.edit(self.nodes[day % 3], yak, f"Yak parade, day {day}")
+            self.expect(f"{day}+yak", [yak])
 
         # The third node keeps its index. The others restart, and so lose the log that it misses.
-        transfers = figure(third.port, "usher_shard_copies_total")
-        os.kill(third.pids[0], signal.SIGSTOP)
+        transfers = metric(third, "usher_shard_copies_total")
+        third.process.send_signal(signal.SIGSTOP)
         try:
             for title in ("Harbour Trio", "Harbour Quintet"):
-                self.edit(first, quartet, title)
-                cluster.kill([first, second])
-                cluster.start_nodes([first, second])
+                self.edit(self.nodes[0], quartet, title)
+                for node in self.nodes[:2]:
+                    node.process.crash()
+                self.start(0, 1)
         finally:
-            os.kill(third.pids[0], signal.SIGCONT)
-        self.expect(cluster, "quintet", [quartet])
-        self.expect(cluster, "quartet", [])
-        self.assertGreater(figure(third.port, "usher_shard_copies_total"), transfers)
+            third.process.send_signal(signal.SIGCONT)
+        self.expect("quintet", [quartet])
+        self.expect("quartet", [])
+        self.assertGreater(metric(third, "usher_shard_copies_total"), transfers)
 
 
 if __name__ == "__main__":

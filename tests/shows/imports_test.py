@@ -1,14 +1,12 @@
 """Seats from CSV files and pretix plans, through the real program."""
 import json
 import math
-import mmap
 import os
-import re
 import socket
 import unittest
-from pathlib import Path
 
 from shop import ROOT, SMALL, ShopTest
+from tiers import IS_SANITIZED
 
 CLEAN = ("section,row,seat,category,price\n"
          "Süd,A,01,Stalls,12.50\nSüd,A,02,Stalls,12.50\nSüd,B,1,Café,1200.00\n")
@@ -328,17 +326,8 @@ class Imports(ShopTest):
 
 
 class Memory(ShopTest):
-    def peak_bytes(self):
-        status = Path(f"/proc/{self.node.process.pid}/status").read_text()
-        return int(re.search(r"VmHWM:\s*(\d+) kB", status)[1]) * 1024
-
-    def has_address_sanitizer(self):
-        with self.program.binary.open("rb") as file:
-            with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as binary:
-                return binary.find(b"__asan_init") >= 0
-
     def test_a_bad_file_takes_at_most_three_times_its_size(self):
-        is_bounded = not self.has_address_sanitizer()
+        is_bounded = not IS_SANITIZED
         plan, csv, seats = "application/json", "text/csv", b'{"zones":[{"rows":[{"seats":['
         long_seat = b'{"seat_number":"' + b"1" * 60_000 + b'"},'
         for number, (kind, start, repeated, end, mib) in enumerate([
@@ -353,10 +342,11 @@ class Memory(ShopTest):
             with self.subTest(file[:40]), self.program.serve(f"fresh{number}", SMALL) as self.node:
                 self.seller = self.sign_up(self.node, "ann")
                 self.create()
-                before = self.peak_bytes()
+                before = self.node.process.memory_bytes("VmHWM")
                 self.upload(file, 400, kind=kind)
                 if is_bounded:
-                    self.assertLessEqual(self.peak_bytes() - before, 3 * len(file))
+                    growth = self.node.process.memory_bytes("VmHWM") - before
+                    self.assertLessEqual(growth, 3 * len(file))
 
 
 if __name__ == "__main__":

@@ -155,8 +155,7 @@ class Pictures(SharedShop):
             eventually("the cluster's version", lambda: "protocol version 13" in nodes[0].log())
             show = f"shows/{seller.publish()}"
             eventually("the upload", lambda: upload(seller, show, png(9, 9)).status == 200)
-            nodes[0].process.kill()
-            nodes[0].process.wait()
+            nodes[0].process.crash()
             eventually("a leader", lambda: visitor.call("GET", f"{show}/picture").status == 200)
             self.assertEqual(seen(visitor, show).size, (9, 9))
 

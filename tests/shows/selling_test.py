@@ -2,11 +2,9 @@
 import base64
 import csv
 import io
-import re
 import subprocess
 import sys
 import unittest
-from pathlib import Path
 
 from shop import DETAILS, OPERATOR, ROOT, SMALL, ShopTest, eventually, serve_cluster
 
@@ -104,8 +102,7 @@ class Selling(ShopTest):
 
     def test_unsold_general_admission_takes_no_memory(self):
         def resident_mib():
-            status = Path(f"/proc/{self.node.process.pid}/status").read_text()
-            return int(re.findall(r"VmRSS:\s*(\d+)", status)[0]) / 1024
+            return self.node.process.memory_bytes("VmRSS") / 2**20
 
         self.publish(categories=family(250_000))
         before = resident_mib()

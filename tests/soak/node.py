@@ -1,17 +1,16 @@
 """The node under test: started, sampled from outside, stopped, verified."""
 import os
-import re
-import select
-import signal
 import subprocess
-import time
+import sys
 import urllib.request
 from collections import Counter
 from pathlib import Path
 
-from gateway import SECRET_KEY
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
 
-START_SECONDS_MAX = 60
+from gateway import SECRET_KEY  # noqa: E402
+from node_process import NodeProcess, set_flags  # noqa: E402
+
 STOP_SECONDS_MAX = 40
 POOL_WORKERS = 4
 OPERATOR_TOKEN = "the operator's token of the soak"
@@ -71,41 +70,26 @@ class Node:
         self.program, self.data = program, data
         self.log = data.with_suffix(".log")
         command = [str(program), "serve", "--config", str(config), "--data", str(data),
-                   "--listen", "127.0.0.1:0"]
-        for key, value in {**LIMITS, **(settings or {})}.items():
-            command += ["--set", f"{key}={value}"]
+                   "--listen", "127.0.0.1:0", *set_flags(LIMITS | (settings or {}))]
         env = {**os.environ, "JWT_KEY": "the signing key of the soak test",
                "USHER_OPERATOR_TOKEN": OPERATOR_TOKEN, "STRIPE_KEY": SECRET_KEY}
         if is_asan:
             # Freed memory is kept for a while, so that its use is seen; less of it than usual.
             env["ASAN_OPTIONS"] = "quarantine_size_mb=16:detect_leaks=1:malloc_context_size=12"
             env["UBSAN_OPTIONS"] = "print_stacktrace=1"
-        with open(self.log, "ab") as log:
-            self.child = subprocess.Popen(command, stdin=subprocess.DEVNULL,
-                                          stderr=log if err is None else err,
-                                          stdout=subprocess.PIPE, env=env, start_new_session=True)
-        self.port = self._read_port()
+        self.child = NodeProcess(command, env, self.log, start_new_session=True,
+                                 stderr=subprocess.STDOUT if err is None else err)
+        self.port = self.child.wait_for_port()
 
     @property
     def pid(self) -> int:
         return self.child.pid
 
-    def _read_port(self) -> int:
-        deadline = time.monotonic() + START_SECONDS_MAX
-        said = b""
-        while time.monotonic() < deadline and self.child.poll() is None:
-            if select.select([self.child.stdout], [], [], 0.2)[0]:
-                said += os.read(self.child.stdout.fileno(), 4096)
-            found = re.search(rb"Usher serves http://127\.0\.0\.1:(\d+)\s", said)
-            if found:
-                return int(found.group(1))
-        raise SoakError(f"the node did not start: {self.log_tail()}")
-
     def is_running(self) -> bool:
         return self.child.poll() is None
 
     def log_tail(self) -> str:
-        return self.log.read_text(errors="replace")[-2000:]
+        return self.child.log()[-2000:]
 
     def metrics(self) -> dict[str, float]:
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}/metrics",
@@ -135,37 +119,23 @@ class Node:
                 "largest_pool": max(pools, default=0)}
 
     def sample(self) -> dict[str, float]:
-        status = Path(f"/proc/{self.pid}/status").read_text()
-
-        def number(name: str) -> float:
-            return float(re.search(rf"^{name}:\s+(\d+)", status, re.MULTILINE).group(1))
-
         kinds = []
         for link in Path(f"/proc/{self.pid}/fd").iterdir():
             try:
                 kinds.append(os.readlink(link))
             except FileNotFoundError:  # closed meanwhile
                 pass
-        return {"rss_bytes": number("VmRSS") * 1024, **self.threads(),
+        return {"rss_bytes": self.child.memory_bytes("VmRSS"), **self.threads(),
                 "fds": float(len(kinds)),
                 "sockets": float(sum(kind.startswith("socket:") for kind in kinds)),
                 **self.metrics()}
 
     def stop(self) -> int:
         """The exit status; raises when it does not end."""
-        self.child.send_signal(signal.SIGTERM)
         try:
-            return self.child.wait(STOP_SECONDS_MAX)
+            return self.child.stop(STOP_SECONDS_MAX)
         except subprocess.TimeoutExpired:
             raise SoakError(f"SIGTERM did not end it in {STOP_SECONDS_MAX} s") from None
-        finally:
-            self.kill()
-
-    def kill(self) -> None:
-        if self.child.poll() is None:
-            self.child.kill()
-            self.child.wait()
-        self.child.stdout.close()
 
     def verify(self) -> subprocess.CompletedProcess:
         return subprocess.run([str(self.program), "verify", str(self.data)], capture_output=True,

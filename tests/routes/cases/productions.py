@@ -3,7 +3,8 @@ import datetime
 import functools
 
 from call import Call, includes, matches
-from route_case import IS_LONG, TITLE, category, eventually, largest_show, seat_file
+from route_case import TITLE, category, eventually, largest_show, seat_file
+from tiers import IS_LONG
 
 FORM = {name: value for name, value in largest_show().items() if not name.endswith("At")}
 SEATED = {"categories": [{"name": category(0), "price": 20}]}

@@ -3,7 +3,8 @@ import functools
 from urllib.parse import quote
 
 from call import Call, has, includes
-from route_case import IS_LONG, REASON, WIDE, category, largest_show, seat_file
+from route_case import REASON, WIDE, category, largest_show, seat_file
+from tiers import IS_LONG
 
 SEATS = 250_000 if IS_LONG else 10_000
 SEATS_CPU_S = SEATS / 20_000
