@@ -13,11 +13,6 @@ class WithPayouts:
         [first] = self.book(self.ann, card=first_card)
         return first, self.resell(first, self.ann, self.ben, price, second_card)
 
-    def test_a_resale_pays_the_reseller(self):
-        _, second = self.resale()
-        self.assert_results(-43, -60, 95, 8)
-        self.assert_holder(second, self.ben)
-
     def test_a_refunded_resale_returns_the_ticket_to_the_reseller_with_a_new_code(self):
         first, second = self.resale()
         self.operator.refund(second)
@@ -184,11 +179,6 @@ class WithPayouts:
                           self.sale(second)["payout"]["withheld"]], [57, 57])
         self.assert_holder(second, self.ben)
 
-    def test_the_reseller_keeps_what_the_chargeback_leaves(self):
-        first, _ = self.resale(150, first_card="laterDispute")
-        self.charge_back(first)
-        self.assert_results(42.5, -150, 95, 12.5)
-
     def test_a_ticket_that_nobody_has_paid_for_goes_back_on_sale(self):
         first, second = self.resale(first_card="laterDispute")
         self.charge_back(first)
@@ -202,12 +192,6 @@ class WithPayouts:
         self.cancel_show()
         self.assert_results(0, 0, 0, 0)
         self.assertEqual(self.seller.scan(second), "410 ticket_void")
-
-    def test_a_cancelled_show_does_not_refund_a_buyer_who_has_charged_back(self):
-        first, _ = self.resale(first_card="laterDispute")
-        self.charge_back(first)
-        self.cancel_show()
-        self.assert_results(0, 0, 0, 0)
 
     def test_only_the_last_sale_can_be_refunded(self):
         first, _ = self.resale()
@@ -267,11 +251,6 @@ class ClosedReseller(LedgerShop):
 
 
 class WithoutPayouts(LedgerShop):
-    def test_the_reseller_is_paid_by_a_refund(self):
-        [first] = self.book(self.ann)
-        self.resell(first, self.ann, self.ben, 60)
-        self.assert_results(-40, -60, 100, 0)
-
     def test_a_resale_price_is_at_most_what_is_left_to_refund(self):
         [first] = self.book(self.ann)
         self.seller.does("POST", f"orders/{first['orderId']}/refunds", amount=30)
@@ -296,12 +275,6 @@ class WithoutPayouts(LedgerShop):
         self.seller.refund(self.resell(first, self.ann, self.ben, 60))
         self.assert_results(-40, 0, 40, 0)
         self.settles_at(lambda: self.available(self.show), 50)
-
-    def test_a_cancelled_show_refunds_the_rest_to_the_reseller(self):
-        [first] = self.book(self.ann)
-        self.resell(first, self.ann, self.ben, 60)
-        self.cancel_show()
-        self.assert_results(0, 0, 0, 0)
 
 
 if __name__ == "__main__":

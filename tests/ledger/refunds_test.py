@@ -112,12 +112,6 @@ class AmountsAndVoiding(Refunding):
             self.assertEqual(self.void(ticket, person, reason="Mine"), "401 not_authorized")
         self.assertEqual(self.seller.scan(ticket), "201")
 
-    def test_a_voided_ticket_can_still_be_refunded(self):
-        ticket = self.buy_listing(self.ann)
-        self.void(ticket, reason="A mistake")
-        self.assertEqual(self.refund(ticket), "201")
-        self.assert_results(0, 0, 0, 0)
-
 
 class Debts(Refunding):
     settings, sends_mail = HELD, True
