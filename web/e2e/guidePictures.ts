@@ -62,10 +62,10 @@ test('a first production', async () => {
   await press(page, 'Set the kind');
   await sees(page, /\(Wheelchair place\)/);
   await chooseSeats(page, 5, 6, 7, 8);
-  await press(page, 'Hold the seats');
-  await sees(page, '4 seats are held.');
+  await press(page, 'Make house seats');
+  await sees(page, '4 house seats are set aside.');
   await page.getByText('Choose from a list of seats').click();
-  await keep('production-seats', heading(page, 'Held and marked seats'), page.getByRole('button', { name: 'Zoom in' }));
+  await keep('production-seats', heading(page, 'House seats and marked seats'), page.getByRole('button', { name: 'Zoom in' }));
   await press(page, 'Publish all dates');
   await sees(page, 'Dates on sale: 12 of 12');
   await keep('production-on-sale', page.getByRole('heading', { level: 1 }), region(page, 'Dates'));
@@ -110,7 +110,7 @@ test('an on-sale, the door and the end of the month', async () => {
   await owner.goto('/codes');
   await sees(page, 'Used: 1 of 200');
   await sees(page, /Hamlet/);
-  await keep('on-sale-code', region(page, 'Your codes'));
+  await keep('on-sale-code', region(page, 'Your promo codes'));
 
   await owner.goto(`/box-office?show=${showId}`);
   await page.getByLabel('Number of tickets: Stalls').fill('2');

@@ -42,9 +42,9 @@ test('another browser sees it all live: listed, changed, held, free again, sold'
   await bela.edit(ticket.id, 'Live and Direct', 17.5);
   await paper.getByText('$17.50').waitFor();
   const order = await cleo.order(ticket.id);
-  await paper.getByText('On hold').waitFor();
+  await paper.getByText('Reserved').waitFor();
   await cleo.send('DELETE', `/api/orders/${order.id}`);
-  await paper.getByText('On hold').waitFor({ state: 'detached' });
+  await paper.getByText('Reserved').waitFor({ state: 'detached' });
   await cleo.pay((await cleo.order(ticket.id)).id);
   await paper.getByText('Sold', { exact: true }).waitFor();
   expect(watcher.page.url()).toBe(`${house.url}/`); // nothing was reloaded
@@ -201,7 +201,7 @@ test('a ticket that somebody is buying cannot be changed, and can again when the
   const ticket = await client.sell('Not Now', 20);
   const order = await buyer.order(ticket.id);
   await ada.goto(`/tickets/${ticket.id}/edit`);
-  await ada.page.getByText('It is on hold or sold').waitFor();
+  await ada.page.getByText('It is reserved or sold').waitFor();
   expect(await ada.page.getByRole('button', { name: 'Save' }).count()).toBe(0);
   await buyer.send('DELETE', `/api/orders/${order.id}`);
   await ada.page.getByRole('button', { name: 'Save' }).waitFor(); // by itself

@@ -147,8 +147,8 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await press(editor.page, 'Import 1,057 seats');
   await sees(editor.page, 'Each date has 1,057 seats');
   await chooseSeats(editor.page, 1, 2);
-  await press(editor.page, 'Hold the seats');
-  await sees(editor.page, '2 seats are held.');
+  await press(editor.page, 'Make house seats');
+  await sees(editor.page, '2 house seats are set aside.');
   await chooseSeats(editor.page, 12);
   await press(editor.page, 'Set the kind');
   await sees(editor.page, /Seat 1-12 \(Wheelchair place\)/i);
@@ -169,14 +169,14 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await inspect(editor.page, 'season-manage');
 
   // The members get a limited code for all dates. One that is too short is refused at its field.
-  await follow(owner.page, 'Codes');
-  await press(owner.page, 'New code…');
+  await follow(owner.page, 'Promo codes');
+  await press(owner.page, 'New promo code…');
   await owner.page.getByLabel('Valid for').selectOption('production');
   await owner.page.getByLabel('Production', { exact: true }).selectOption({ index: 1 });
-  await fill(owner.page, { Code: 'ME', 'Percent off': `${members_percent_off}`, 'Maximum uses': '50' });
+  await fill(owner.page, { 'Promo code': 'ME', 'Percent off': `${members_percent_off}`, 'Maximum uses': '50' });
   await press(owner.page, 'Create the code');
-  await expectRefused(owner.page.getByLabel('Code', { exact: true }), 'ME', /must have at least 4 characters/);
-  await fill(owner.page, { Code: 'MEMBERS' });
+  await expectRefused(owner.page.getByLabel('Promo code', { exact: true }), 'ME', /must have at least 4 characters/);
+  await fill(owner.page, { 'Promo code': 'MEMBERS' });
   await press(owner.page, 'Create the code');
   await sees(owner.page, /^All dates of .Hamlet/);
 
@@ -186,11 +186,11 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await setUpPayouts(ann);
   await openNight(ann, second_night);
   await sees(ann.page, `Prices include ${tax_percent}% VAT and a ${euros(booking_fee)} booking fee.`);
-  await press(ann.page, 'Have a code?');
-  await fill(ann.page, { Code: 'MEMBRES' });
+  await press(ann.page, 'Have a promo code?');
+  await fill(ann.page, { 'Promo code': 'MEMBRES' });
   await press(ann.page, 'Apply the code');
-  await expectRefused(ann.page.getByLabel('Code', { exact: true }), 'MEMBRES', /This show has no such code/);
-  await fill(ann.page, { Code: 'members' });
+  await expectRefused(ann.page.getByLabel('Promo code', { exact: true }), 'MEMBRES', /This show has no such code/);
+  await fill(ann.page, { 'Promo code': 'members' });
   await press(ann.page, 'Apply the code');
   await sees(ann.page, /^Code .MEMBERS. is applied/);
   await ann.page.getByLabel('Number of tickets: Parkett vorne').fill('2');
@@ -219,7 +219,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await chooseShow(owner.page, second_night);
   await sellForCash(owner.page, 'Parkett hinten', 3, cash.kept);
   await chooseSeats(owner.page, 1);
-  await sees(owner.page, 'Held seat');
+  await sees(owner.page, 'House seat');
   await owner.page.getByRole('radio', { name: 'Complimentary' }).check();
   await press(owner.page, 'Issue 1 complimentary ticket');
   await sees(owner.page, 'The tickets are issued. There is nothing to collect.');
@@ -278,7 +278,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await expect.poll(() => sumsOf(region(owner.page, 'Cash report: Real money'))).toMatchObject(drawer);
   expect(await figures(region(owner.page, 'Cash report'))).toEqual([cash.kept, 0].map(euros));
   await inspect(owner.page, 'season-cash');
-  await follow(owner.page, 'Codes');
+  await follow(owner.page, 'Promo codes');
   await sees(owner.page, /^Used: 1 of 50$/);
 
   // Four sales have invoices, and the cancelled two have credit notes. The gift and the resale have neither.
@@ -315,7 +315,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   };
   await expectBalances((held) => [held, 0, 0]);
   await operator.goto('/operator?tab=money');
-  const held = region(operator.page, 'Held money');
+  const held = region(operator.page, 'Held proceeds');
   await held.getByRole('button', { name: /^Release early/ }).first().click();
   await held.getByLabel('For all orders of this show').check();
   await held.getByLabel('Reason').fill('Agreed with the theatre');

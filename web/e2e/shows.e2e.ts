@@ -155,7 +155,7 @@ test('a buyer who holds the last places is led to the order, and then to resale 
   const { page } = buyer;
   const order = await api.send('POST', '/api/orders', { showId: id, items: [{ category: 'Floor', quantity: 2 }] });
   await buyer.goto(`/shows/${id}`);
-  await sees(page, 'You are holding 2 tickets');
+  await sees(page, 'You have reserved 2 tickets');
   await inspect(page, 'shows-held');
   expect(await page.getByRole('link', { name: 'Go to the order' }).getAttribute('href')).toBe(`/orders/${order.id}`);
   await api.send('POST', '/api/payments', { orderId: order.id, token: 'tok_visa' });
@@ -182,10 +182,10 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
   await inspect(guest.page, 'shows-phone-checkout');
   await seller.goto(`/shows/${first}/manage`);
-  await press(seller.page, `End the hold of order ${held.id}`);
+  await press(seller.page, `End the reservation of order ${held.id}`);
   await inspect(seller.page, 'shows-phone-holds');
   await press(seller.page, 'Cancel this order');
-  await sees(guest.page, 'The seller ended the hold');
+  await sees(guest.page, 'The seller ended the reservation');
 
   const taken = await order(second, 2);
   await guest.goto(`/orders/${taken.id}`);

@@ -167,7 +167,7 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
 
   // The operator releases the gala and runs the payouts, which makes one transfer.
   await operator.page.reload();
-  await decide(region(operator.page, 'Held money'), [/^Release early/, 'Release'], true);
+  await decide(region(operator.page, 'Held proceeds'), [/^Release early/, 'Release'], true);
   await expect.poll(() => balanceOf(sellerApi)).toEqual({ held: 0, due: 304.95, paid: 0, debt: 0 });
   for (const name of ['Run payouts now', 'Yes, run them']) await press(operator.page, name);
   await sees(operator.page, 'The payout run has finished.');

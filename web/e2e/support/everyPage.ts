@@ -177,7 +177,7 @@ export async function everyPage(house: House): Promise<Tour> {
         await page.getByRole('row', { name: new RegExp(`Now.*${vehicle}`) }).waitFor();
       },
     },
-    { name: 'edit-locked', who: 'ada', path: `/tickets/${mineHeld.id}/edit`, shows: 'It is on hold or sold' },
+    { name: 'edit-locked', who: 'ada', path: `/tickets/${mineHeld.id}/edit`, shows: 'It is reserved or sold' },
     { name: 'my-tickets', who: 'ada', path: '/my-tickets', shows: 'Opera about a Lighthouse' },
     { name: 'listings', who: 'ada', path: '/selling', shows: /^Sold on/ },
     { name: 'listings-empty', who: 'newcomer', path: '/selling', shows: 'You are not selling anything yet' },

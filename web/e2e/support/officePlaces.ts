@@ -30,7 +30,7 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
         await sees(page, 'Sell 1 ticket for');
       },
     },
-    { name: 'codes', who: 'cashier', path: '/codes', shows: 'Link for buyers', then: (page) => press(page, 'New code…') },
+    { name: 'codes', who: 'cashier', path: '/codes', shows: 'Link for buyers', then: (page) => press(page, 'New promo code…') },
     {
       name: 'audience', who: 'cashier', path: `/audience?show=${show}`, shows: 'Messages left now',
       then: async (page) => {

@@ -60,7 +60,7 @@ const routes: Route[] = [
   ['/productions/:id', 'buyer', early(() => import('./pages/ProductionPage'), 'ProductionPage')],
   ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
   ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 4, label: msg`Box office`, needs: 'counter' }],
-  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Codes`, needs: 'edit' }],
+  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Promo codes`, needs: 'edit' }],
   ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 6, label: msg`Audience`, needs: 'sales' }],
   ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 8, label: msg`Invoices`, needs: 'manage' }],
   ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 9, label: msg`Organisation` }],

@@ -1,3 +1,4 @@
+import { onlineManager } from '@tanstack/react-query';
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure, prettyDOM } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
@@ -23,6 +24,7 @@ afterEach(({ task }) => {
   if (typeof window === 'undefined') return;
   if (task.result?.state === 'fail') console.error(prettyDOM());
   cleanup();
+  onlineManager.setOnline(true);
   vi.unstubAllGlobals();
   vi.useRealTimers();
   sessionStorage.clear();

@@ -56,7 +56,7 @@ function Situation({ ticket, state, buy }: Props) {
   const news = {
     open: t`For sale for ${price}.`,
     taken: null,
-    held: t`A buyer has it on hold.`,
+    held: t`A buyer has reserved it.`,
     sold: state.is === 'sold' && state.wasKept ? t`It is no longer for sale.` : t`It has been sold.`,
     void: unavailable,
   }[state.is];
@@ -86,7 +86,7 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
       <Notice
         outcome
         tone={bought ? 'good' : 'wait'}
-        title={bought ? t`You bought this ticket` : t`On hold for you`}
+        title={bought ? t`You bought this ticket` : t`Reserved for you`}
         actions={
           <ButtonLink look="primary" to={`/orders/${order.id}`}>
             {t`Go to my order`}
@@ -114,7 +114,7 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
           </>
         }
       >
-        {t`It is for sale. You can change it until somebody has it on hold.`}
+        {t`It is for sale. You can change it until somebody has reserved it.`}
       </Notice>
     );
   }

@@ -10,7 +10,7 @@ export function WalletPage(): ReactNode {
   if (useCurrentUser() === null) return <Redirect to={wayIn()} />;
   return (
     <Page title={t`Ticket codes`}>
-      <PageHead title={t`Ticket codes`} lead={t`Show a code at the door. Once opened, this page works without a connection.`} />
+      <PageHead title={t`Ticket codes`} lead={t`Show a ticket code at the door. Once opened, this page works without a connection.`} />
       <Wallet />
     </Page>
   );

@@ -12,7 +12,7 @@ test('each area has its own navigation, with one way in and one way back', async
   const follow = (name: string) => user.click(screen.getByRole('link', { name }));
   expect(places()).toEqual(['For sale', 'My tickets', 'Sell']);
   await follow('Sell');
-  expect(places()).toEqual(['My shows', 'Listings', 'Sales', 'Box office', 'Check-in', 'Audience', 'Codes', 'Invoices', 'Organisation']);
+  expect(places()).toEqual(['My shows', 'Listings', 'Sales', 'Box office', 'Check-in', 'Audience', 'Promo codes', 'Invoices', 'Organisation']);
   expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('My shows');
   await follow('Control room');
   expect(places()).toEqual(['Support', 'Money', 'Mail', 'Identity', 'Events', 'Engine']);

@@ -26,7 +26,7 @@ test('a held seat and a hidden category are sold once, although the first answer
   await user.click(await button('One more: Press'));
   await user.click(await screen.findByText('Choose from a list of seats'));
   await user.click(await screen.findByRole('checkbox', { name: /seat 1: taken/ }));
-  await user.click(await screen.findByRole('checkbox', { name: /seat 2: held/ }));
+  await user.click(await screen.findByRole('checkbox', { name: /seat 2: house seat/ }));
   server.failNext(sales, 'lost');
   await user.click(await button('Sell 2 tickets for $29.00'));
 
@@ -47,7 +47,7 @@ test('a code has to be applied, changes the total, and is not spent on a complim
   answer(server, sales, addCounterSale(venue, { total: 0, boxOffice: 'complimentary' }), 201);
   const { user } = open(`/box-office?show=${show.id}`);
   await user.click(await button('One more: Stalls'));
-  const code = screen.getByLabelText('Code (optional)');
+  const code = screen.getByLabelText('Promo code (optional)');
   await user.type(code, 'HALF');
   await user.click(await button('Sell 1 ticket for $22.00'));
   await expect.poll(() => code).toHaveAccessibleDescription('Apply the code, or clear this field.');

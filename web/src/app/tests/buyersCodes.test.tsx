@@ -32,11 +32,11 @@ async function orderBody(): Promise<unknown> {
 test('a wrong code stays in its field, and the right one opens a hidden category and goes with the order', async () => {
   const show = showWithCode();
   const { user } = openPage(`/shows/${show.id}`, server);
-  await user.click(await button('Have a code?'));
-  await user.type(await screen.findByLabelText('Code'), 'friend{Enter}');
-  await waitFor(() => expect(screen.getByLabelText('Code')).toHaveAccessibleDescription('This code is not known'));
-  expect(screen.getByLabelText('Code')).toHaveValue('friend');
-  await user.type(screen.getByLabelText('Code'), 's{Enter}');
+  await user.click(await button('Have a promo code?'));
+  await user.type(await screen.findByLabelText('Promo code'), 'friend{Enter}');
+  await waitFor(() => expect(screen.getByLabelText('Promo code')).toHaveAccessibleDescription('This code is not known'));
+  expect(screen.getByLabelText('Promo code')).toHaveValue('friend');
+  await user.type(screen.getByLabelText('Promo code'), 's{Enter}');
   await screen.findByText('House · $6.96');
   screen.getByText('$12.31 without the code');
   await user.click(screen.getByText('Choose from a list of seats'));
@@ -51,8 +51,8 @@ test('too many attempts are reported at the field, and not repeated', async () =
   const show = showWithCode();
   server.failNext(`POST /api/shows/${show.id}/code`, { status: 429, headers: { 'Retry-After': '30' } });
   const { user } = openPage(`/shows/${show.id}#code=FRIENDS`, server);
-  await waitFor(() => expect(screen.getByLabelText('Code')).toHaveAccessibleDescription('Too many attempts. Try again in 30 seconds.'));
-  expect(screen.getByLabelText('Code')).toHaveValue('FRIENDS');
+  await waitFor(() => expect(screen.getByLabelText('Promo code')).toHaveAccessibleDescription('Too many attempts. Try again in 30 seconds.'));
+  expect(screen.getByLabelText('Promo code')).toHaveValue('FRIENDS');
   expect(server.requests('POST /api/shows')).toHaveLength(1);
   await user.click(await button('Apply the code'));
   await screen.findByText('House · $6.96');
@@ -76,7 +76,7 @@ test('a code from a link survives signing in, and removing it takes its tickets 
 test('a removed code does not come back from the address', async () => {
   const { user } = openPage(`/shows/${showWithCode().id}#code=FRIENDS`, server);
   await user.click(await button('Remove the code'));
-  await button('Have a code?');
+  await button('Have a promo code?');
   expect(window.location.hash).toBe('');
 });
 
@@ -104,8 +104,8 @@ test('a choice that exceeds a later code cannot be ordered', async () => {
   addCode(server, show, { code: 'HALF', maxTickets: 1 }, [{ ...taxed.stalls, codePrice: 17.66 }, taxed.circle]);
   const { user } = openPage(`/shows/${show.id}`, server);
   await user.dblClick(await button('One more: Stalls'));
-  await user.click(await button('Have a code?'));
-  await user.type(await screen.findByLabelText('Code'), 'half{Enter}');
+  await user.click(await button('Have a promo code?'));
+  await user.type(await screen.findByLabelText('Promo code'), 'half{Enter}');
   expect(await screen.findByRole('alert')).toHaveTextContent('The code is for at most 1 ticket.');
   expect(await button('Choose your tickets')).toBeDisabled();
 });

@@ -81,7 +81,7 @@ test('the paper trail tells what happened, by version', async () => {
     expect(within(trail).getAllByRole('listitem').map((item) => item.children[1]?.textContent)).toEqual([
       'Listed for $20.00',
       'Price $20.00 → $15.00',
-      'On hold for a buyer',
+      'Reserved for a buyer',
       'Sold',
     ]),
   );

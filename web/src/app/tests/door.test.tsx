@@ -106,7 +106,7 @@ test('the look-up does not offer to admit while a buyer holds the resale, even i
   await screen.findByText(/Offline list: 1 sold/);
   answer(server, `GET /api/door/lists/${show.id}`, [{ ...ticket, beingResold: true }]);
   await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
-  await screen.findByText(/A buyer has its resale on hold/);
+  await screen.findByText(/A buyer has reserved its resale/);
   expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
 });
 

@@ -20,17 +20,17 @@ test('the seller of a show sees its holds, and ends one after a confirmation', a
   server.routes.set(`DELETE /api/orders/${orderId}/hold`, () => (answer(server, `GET /api/shows/${id}/holds`, []), { status: 204 }));
   const { user } = openPage(`/shows/${id}/manage`, server);
   await screen.findByText(/^4 places until/);
-  await user.click(await button(`End the hold of order ${orderId}`));
+  await user.click(await button(`End the reservation of order ${orderId}`));
   expect(server.requests('DELETE')).toEqual([]);
   await user.click(await button('Cancel this order'));
-  await screen.findByText('Nobody holds places without having paid.');
+  await screen.findByText('There are no unpaid reservations.');
 });
 
 test('the seller of a listing ends its hold', async () => {
   const order = server.addOrder(server.addTicket({ userId: 'ada' }), { userId: 'ben' });
   answer(server, `DELETE /api/orders/${order.id}/hold`, undefined, 204);
   const { user } = openPage('/selling', server);
-  await user.click(await button('End the hold: Concert'));
+  await user.click(await button('End the reservation: Concert'));
   await user.click(await button('Cancel the buyer’s order'));
   await waitFor(() => expect(server.requests('DELETE').map(({ path }) => path)).toEqual([`/api/orders/${order.id}/hold`]));
 });
@@ -39,7 +39,7 @@ test.each(['seller', 'operator'])('the buyer reads that the %s ended the hold', 
   const order = server.addOrder(server.addTicket());
   server.settle(order, 'cancelled', 'cancelled', `by_${who}`);
   openPage(`/orders/${order.id}`, server);
-  await screen.findByText(`The ${who} ended the hold`);
+  await screen.findByText(`The ${who} ended the reservation`);
   screen.getByText(`Cancelled: by the ${who}`);
 });
 
@@ -61,7 +61,7 @@ test('a withdrawal that waits for a hold is not reported as done', async () => {
   const { user } = openPage('/selling', server);
   await user.click(await button('Withdraw: Concert'));
   await user.click(await button('Withdraw the listing'));
-  await screen.findByText(/It is withdrawn when the hold ends/);
+  await screen.findByText(/It is withdrawn when the reservation ends/);
 });
 
 test('a suspended listing cannot be bought until the suspension is lifted', async () => {

@@ -175,7 +175,7 @@ test('disputes have their deadlines, page by page', async () => {
 test('held money that nears the limit is pointed out, and only what awaits its time can be released', async () => {
   answer(server, 'GET /api/admin/ledger/held', [heldOf({ nearsLimit: true }), heldOf({ releaseAt: undefined, frozen: true })]);
   open();
-  for (const text of ['Held money nears the holding limit', `It reaches the holding limit on ${time}.`, '$95.00 is held. A dispute holds money back.']) await screen.findByText(text);
+  for (const text of ['Held proceeds near the holding limit', `It reaches the holding limit on ${time}.`, '$95.00 is held. A dispute holds money back.']) await screen.findByText(text);
   expect(screen.getAllByRole('button', { name: /^Release early/ })).toHaveLength(1);
   expect(await propose(/^Release early/)).toHaveTextContent('Release $95.00 now?');
 });

@@ -36,11 +36,11 @@ test('locks, sales, releases, price changes and new tickets appear by themselves
   const { orderId: _, ...data } = ticket;
 
   (await feed()).send({ seq: 1, subject: 'ticket:updated', data: { ...data, version: 1, orderId: 'o1' } });
-  expect(await within(paper('Opera')).findByText('On hold')).toBeInTheDocument();
+  expect(await within(paper('Opera')).findByText('Reserved')).toBeInTheDocument();
 
   (await feed()).send({ seq: 2, subject: 'ticket:updated', data: { ...data, version: 2, price: 25 } });
   expect(await within(paper('Opera')).findByText('$25.00')).toBeInTheDocument();
-  expect(within(paper('Opera')).queryByText('On hold')).not.toBeInTheDocument();
+  expect(within(paper('Opera')).queryByText('Reserved')).not.toBeInTheDocument();
 
   (await feed()).send({ seq: 3, subject: 'ticket:updated', data: { ...data, version: 3, orderId: 'o2' } });
   (await feed()).send({ seq: 4, subject: 'ticket:updated', data: { ...data, version: 4, orderId: 'o2' } });
@@ -126,7 +126,7 @@ test('how much was found is said once for each search, not whenever somebody buy
   const { user, feed } = openPage('/', server, { tickets: { rows: [ticket], next: null } });
   const heard = () => screen.getAllByRole('status').map((region) => region.textContent?.trim()).join('');
   (await feed()).send({ seq: 1, subject: 'ticket:updated', data: { ...ticket, version: 1, orderId: 'o1' } });
-  await within(paper('Opera')).findByText('On hold');
+  await within(paper('Opera')).findByText('Reserved');
   expect(heard()).toBe('');
   await user.type(screen.getByRole('searchbox'), 'zzz');
   await screen.findByText(/Nothing matches/);

@@ -57,7 +57,7 @@ test('a show is taken down by its link after a confirmation, and the audit log n
   await screen.findByText('The show is taken down, and its text is hidden.');
   expect(deletions()).toEqual([[`/api/admin/shows/${id}`, { reason: 'fraud' }, 'Bearer secret']]);
   screen.getByText('Took down show: fraud');
-  screen.getByText('Ended hold: fraud');
+  screen.getByText('Ended reservation: fraud');
 });
 
 test('a hold is ended with a reason, from the show’s list or by its order', async () => {
@@ -65,13 +65,13 @@ test('a hold is ended with a reason, from the show’s list or by its order', as
   answer(server, `GET /api/shows/${show}/holds`, [{ orderId: listed, userId: 'ben', quantity: 1, expiresAt: at }]);
   for (const id of [listed, other]) answer(server, `DELETE /api/orders/${id}/hold`, undefined, 204);
   open();
-  await submit('List the holds', show);
-  await user.click(await screen.findByRole('button', { name: `End the hold of order ${listed}` }));
+  await submit('List the reservations', show);
+  await user.click(await screen.findByRole('button', { name: `End the reservation of order ${listed}` }));
   await submit('Cancel this order', 'hoarding');
-  await submit('End the hold', other, 'hoarding');
+  await submit('End the reservation', other, 'hoarding');
   expect(deletions()).toHaveLength(1);
   await user.click(screen.getByRole('button', { name: 'Yes, end it' }));
-  await screen.findByText('The hold has ended.');
+  await screen.findByText('The reservation has ended.');
   expect(deletions()).toEqual([listed, other].map((id) => [`/api/orders/${id}/hold`, { reason: 'hoarding' }, 'Bearer secret']));
 });
 

@@ -84,7 +84,7 @@ test('an order that the operator ended does not link to a listing that may be go
   const order = server.addOrder(server.addTicket());
   server.settle(order, 'cancelled', 'cancelled', 'by_operator');
   openPage(`/orders/${order.id}`, server);
-  expect(await screen.findByText('The operator ended the hold')).toBeInTheDocument();
+  expect(await screen.findByText('The operator ended the reservation')).toBeInTheDocument();
   expect(screen.queryByRole('link', { name: 'Look at the ticket again' })).not.toBeInTheDocument();
 });
 
@@ -130,7 +130,7 @@ test('listing, changing, reserving, signing in and out are announced', async () 
   await user.click(screen.getByRole('button', { name: 'Sign in' }));
   await waitFor(() => expect(live()).toContain('Signed in as bela@example.com'));
   await user.click(await screen.findByRole('button', { name: /^Buy/ }));
-  await waitFor(() => expect(live()).toContain('It is held for you for 15 minutes'));
+  await waitFor(() => expect(live()).toContain('It is reserved for you for 15 minutes'));
 });
 
 test('what others do to the ticket that one looks at is announced, and its countdown is not', async () => {
@@ -143,7 +143,7 @@ test('what others do to the ticket that one looks at is announced, and its count
   await waitFor(() => expect(live()).toContain('For sale for $35.00'));
   server.change(ticket, { orderId: 'theirs' }, 'reserved');
   await changed(2);
-  await waitFor(() => expect(live()).toContain('A buyer has it on hold'));
+  await waitFor(() => expect(live()).toContain('A buyer has reserved it'));
   const left = await screen.findByText(/in 15 minutes/);
   expect(left.closest('[aria-live], [role=status]')).toHaveAttribute('aria-live', 'off');
   server.change(ticket, {}, 'sold');

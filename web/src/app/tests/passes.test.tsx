@@ -66,10 +66,10 @@ test('a pending withdrawal is explained, and only the seller is said to end the 
   server.routes.set(`DELETE /api/tickets/${pass.id}/resale`, () => (holds({ ...pass, withdrawalPending: true }), { status: 202, body: {} }));
   const { user } = openPage('/wallet', server);
   await user.click(await button('Stop reselling'));
-  await screen.findByText(/The resale stops when the hold ends/);
+  await screen.findByText(/The resale stops when the reservation ends/);
   expect(screen.queryByText(/The code works/)).not.toBeInTheDocument();
-  expect(screen.getByText(/The seller can end the hold/)).toBeInTheDocument();
-  expect(screen.queryByRole('button', { name: /hold/ })).not.toBeInTheDocument();
+  expect(screen.getByText(/The seller can end the reservation/)).toBeInTheDocument();
+  expect(screen.queryByRole('button', { name: /reservation/ })).not.toBeInTheDocument();
 });
 
 test.each(['/wallet', '/my-tickets'])('%s: a ticket for an unconfirmed address says how to get its code', async (path) => {
@@ -83,10 +83,10 @@ test.each(['/wallet', '/my-tickets'])('%s: a ticket for an unconfirmed address s
 test('a pass says that a buyer holds its resale, and offers only to stop reselling', async () => {
   holds(passOf({ status: 'on_resale', beingResold: true }));
   openPage('/wallet', server);
-  await screen.findByText(/A buyer has it on hold. Until the hold ends, the code does not admit/);
+  await screen.findByText(/A buyer has reserved it. Until the reservation ends, the code does not admit/);
   expect(screen.queryByText(/The code works/)).not.toBeInTheDocument();
   await button('Stop reselling');
-  expect(screen.queryByRole('button', { name: /Give away|Replace code/ })).not.toBeInTheDocument();
+  expect(screen.queryByRole('button', { name: /Give away|Replace ticket code/ })).not.toBeInTheDocument();
 });
 
 test('a ticket whose refund is under way does not claim to admit, and cannot change hands', async () => {

@@ -51,7 +51,7 @@ test('the balance keeps test money apart, and lists the transfers', async () => 
   const balance = await screen.findByRole('region', { name: 'Your balance' });
   expect(balance).toHaveTextContent('Held$190.00Due$9.50Paid out$76.00Proceeds are held until 3 days after the show ends');
   expect(screen.getByRole('region', { name: /^Test balance/ })).toHaveTextContent('Held$1.00');
-  expect(cellsOf('Latest transfers')[1]?.slice(1)).toEqual(['$95.00', '$19.00', 'tr_1']);
+  expect(cellsOf('Latest payouts')[1]?.slice(1)).toEqual(['$95.00', '$19.00', 'tr_1']);
 });
 
 test('a debt and a refused payout are explained', async () => {

@@ -23,7 +23,7 @@ beforeEach(() => {
 test('it is on hold until the hold ends', async () => {
   openPage(`/tickets/${ticket.id}`, server);
   await screen.findByText(/unless its holder has withdrawn it/);
-  expect(screen.getByRole('article')).toHaveTextContent('On hold');
+  expect(screen.getByRole('article')).toHaveTextContent('Reserved');
 });
 
 test('after the hold it stays with its holder, and was never back for sale', async () => {
@@ -33,7 +33,7 @@ test('after the hold it stays with its holder, and was never back for sale', asy
   await screen.findByText('The ticket stays with its holder.');
   expect(screen.getByRole('article')).toHaveTextContent('Not for sale');
   await screen.findByText('Resale ended without a sale');
-  screen.getByText('The hold ended');
+  screen.getByText('The reservation ended');
   expect(screen.queryByText('Back for sale')).not.toBeInTheDocument();
 });
 

@@ -151,7 +151,7 @@ test('a held ticket cannot be changed, and says so', async () => {
   const ticket = server.addTicket({ userId: 'ada' });
   server.change(ticket, { orderId: 'theirs' }, 'reserved');
   openPage(`/tickets/${ticket.id}/edit`, server);
-  expect(await screen.findByText('It is on hold or sold')).toBeInTheDocument();
+  expect(await screen.findByText('It is reserved or sold')).toBeInTheDocument();
 });
 
 test('my tickets show what is for sale, on hold and sold', async () => {
@@ -162,7 +162,7 @@ test('my tickets show what is for sale, on hold and sold', async () => {
   server.change(sold, {}, 'sold');
   openPage('/selling', server);
   await waitFor(() =>
-    expect(screen.getAllByRole('listitem').map((item) => item.textContent).filter((text) => /For sale|On hold|Sold on/.test(text ?? ''))).toHaveLength(3),
+    expect(screen.getAllByRole('listitem').map((item) => item.textContent).filter((text) => /For sale|Reserved|Sold on/.test(text ?? ''))).toHaveLength(3),
   );
   expect(screen.getAllByRole('link', { name: /^Change/ }).map((link) => link.getAttribute('aria-label'))).toEqual(['Change: Open']);
 });
@@ -196,7 +196,7 @@ test('what was typed outlives a buyer with second thoughts, and is no conflict',
   const changed = async (seq: number) => (await feed()).send({ seq, subject: 'ticket:updated', data: { ...ticket } });
   server.change(ticket, { orderId: 'theirs' }, 'reserved');
   await changed(1);
-  await screen.findByText('It is on hold or sold');
+  await screen.findByText('It is reserved or sold');
   delete ticket.orderId;
   server.change(ticket, {}, 'released');
   await changed(2);

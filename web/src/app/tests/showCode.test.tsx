@@ -16,8 +16,8 @@ test('a new code gets each error at its field, and keeps what was typed', async 
   answer(server, 'GET /api/codes', []);
   answer(server, 'POST /api/codes', codeOf({ code: 'PRESS' }), 201);
   const { user } = open('/codes');
-  await user.click(await button('New code…'));
-  await user.type(screen.getByLabelText('Code'), 'PRESS');
+  await user.click(await button('New promo code…'));
+  await user.type(screen.getByLabelText('Promo code'), 'PRESS');
   await user.selectOptions(screen.getByLabelText('Valid for'), 'One show');
   await user.click(await button('Create the code'));
   await screen.findByText('Choose what the code is for.'); // otherwise it would be for all shows
@@ -33,7 +33,7 @@ test('a new code gets each error at its field, and keeps what was typed', async 
 
   refuseNext(server, 'POST /api/codes', { code: 'code_exists', message: 'You have this code' }, 409);
   await user.click(await button('Create the code'));
-  await expect.poll(() => screen.getByLabelText('Code')).toHaveAccessibleDescription(/You have this code/);
+  await expect.poll(() => screen.getByLabelText('Promo code')).toHaveAccessibleDescription(/You have this code/);
   await user.click(await button('Create the code'));
   await screen.findByText(/PRESS.* is ready/);
   const sent = { ...unset, code: 'PRESS', showId: show.id, percentOff: null, amountOff: '2.50', categories: ['Press'], presale: false, validUntil: '2047-06-01T12:00', timeZone: 'Europe/Berlin' };

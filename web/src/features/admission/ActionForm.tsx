@@ -19,7 +19,7 @@ import { GiftForm } from './GiftForm';
 
 const actionWords = () => ({
   resale: { submit: t`Offer for resale`, about: t`The buyer gets a new code, and yours stops working.` },
-  code: { submit: t`Issue a new code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
+  code: { submit: t`Issue a new ticket code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
   giveBack: { submit: t`Give the ticket back`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
 });
 

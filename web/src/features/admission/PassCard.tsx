@@ -21,7 +21,7 @@ import { QrCode } from './QrCode';
 
 const ActionForm = lazy(async () => ({ default: (await patiently(() => import('./ActionForm'))).ActionForm }));
 
-const actionLabels = () => ({ gift: t`Give away`, resale: t`Resell`, code: t`Replace code`, giveBack: t`Give back` });
+const actionLabels = () => ({ gift: t`Give away`, resale: t`Resell`, code: t`Replace ticket code`, giveBack: t`Give back` });
 
 const passStates = () => ({
   valid: t`Admits one person, once. Keep the code private.`,
@@ -94,10 +94,10 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
         )}
         {pass.beingRefunded && <Notice tone="wait">{t`A refund of this ticket is under way. Meanwhile the code does not admit, and the ticket cannot change hands.`}</Notice>}
         {pass.disputed && <Notice tone="wait">{t`Its payment is disputed, so it cannot be resold until the bank has decided.`}</Notice>}
-        {isReserved && !pass.withdrawalPending && <Notice tone="wait">{t`A buyer has it on hold. Until the hold ends, the code does not admit. If they pay, the ticket is theirs.`}</Notice>}
+        {isReserved && !pass.withdrawalPending && <Notice tone="wait">{t`A buyer has reserved it. Until the reservation ends, the code does not admit. If they pay, the ticket is theirs.`}</Notice>}
         {pass.withdrawalPending && (
           <Notice tone="wait" outcome>
-            {t`A buyer has it on hold. The resale stops when the hold ends, unless they pay first. Until then the code does not admit. The seller can end the hold sooner.`}
+            {t`A buyer has reserved it. The resale stops when the reservation ends, unless they pay first. Until then the code does not admit. The seller can end the reservation sooner.`}
           </Notice>
         )}
         {pass.offeredAsGift && (

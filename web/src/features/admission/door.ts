@@ -19,7 +19,7 @@ const refusals = () => ({
   forged: t`The code’s signature is not valid`,
   unknown: t`Not in the offline list: it is for another event, was refunded, or was sold later`,
   replaced: t`The offline list has another code for this ticket: it was transferred, resold or replaced`,
-  beingResold: t`A buyer has its resale on hold, so it does not admit now`,
+  beingResold: t`A buyer has reserved its resale, so it does not admit now`,
   beingRefunded: t`A refund of the ticket is under way, so it does not admit`,
   void: t`The ticket was refunded or cancelled`,
   on_resale: t`The ticket is offered for resale, and may have been sold`,

@@ -102,10 +102,10 @@ function CodeForm({ code, saleError, onChange }: { code: TypedCode; saleError: u
   };
   const accepted = most ? t`The code is applied. It is for at most ${plural(most, { one: '# ticket', other: '# tickets' })}.` : t`The code is applied.`;
   return (
-    <Form label={t`Apply a code`} error={error} onSubmit={apply}>
+    <Form label={t`Apply a promo code`} error={error} onSubmit={apply}>
       <div>
         <div className={css.inline}>
-          <Field label={t`Code (optional)`} autoComplete="off" value={code.text} errors={fieldErrors(error, 'code')} onChange={({ target }) => type(target.value)} />
+          <Field label={t`Promo code (optional)`} autoComplete="off" value={code.text} errors={fieldErrors(error, 'code')} onChange={({ target }) => type(target.value)} />
           <Button type="submit" busy={code.isPending}>
             {t`Apply`}
           </Button>

@@ -58,8 +58,8 @@ export function CodeForm({ code, onSaved, onCancel }: { code?: Code; onSaved: (s
   const isUncounted = code?.maxUses === null;
   return (
     <div ref={frame} className={css.narrow}>
-      <Form label={code ? t`Edit the code` : t`New code`} error={error} onSubmit={() => mutate(undefined, { onSuccess: onSaved })}>
-        {!code && <Field label={t`Code`} hint={t`At least four characters. Leave it empty to get one that is hard to guess.`} dir="auto" {...bind('code')} />}
+      <Form label={code ? t`Edit the code` : t`New promo code`} error={error} onSubmit={() => mutate(undefined, { onSuccess: onSaved })}>
+        {!code && <Field label={t`Promo code`} hint={t`At least four characters. Leave it empty to get one that is hard to guess.`} dir="auto" {...bind('code')} />}
         <ReachFields reach={draft.reach} error={error} onChange={(reach) => setDraft({ ...draft, reach })} />
         <div className={css.fields}>
           <Select label={t`Discount`} value={draft.discount} options={Object.entries(discounts)} onChange={(value) => setDraft({ ...draft, discount: value as Draft['discount'] })} />

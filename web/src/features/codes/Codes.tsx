@@ -29,7 +29,7 @@ export function NewCode(): ReactNode {
   return (
     <div className={css.stack}>
       <div>
-        <Button look={isOpen ? 'plain' : 'primary'} aria-expanded={isOpen} onClick={() => show(!isOpen)}>{t`New code…`}</Button>
+        <Button look={isOpen ? 'plain' : 'primary'} aria-expanded={isOpen} onClick={() => show(!isOpen)}>{t`New promo code…`}</Button>
       </div>
       {isOpen && <CodeForm onSaved={(code) => show(false, code)} onCancel={() => show(false)} />}
       {made && <Notice tone="good" outcome>{t`The code ${{ code: isolated(made.code) }} is ready.`}</Notice>}
@@ -41,9 +41,9 @@ export function CodeList(): ReactNode {
   const list = useCodes();
   const codes = rowsIn(list);
   return (
-    <Section title={t`Your codes`}>
+    <Section title={t`Your promo codes`}>
       {!list.data && <Loading query={list} />}
-      {list.data && codes.length === 0 && <p className="soft">{t`You have no codes yet.`}</p>}
+      {list.data && codes.length === 0 && <p className="soft">{t`You have no promo codes yet.`}</p>}
       {codes.map((code) => (
         <CodeCard key={code.id} code={code} />
       ))}

@@ -34,7 +34,7 @@ function useEndHold(bearer?: string): (orderId: string, reason?: string) => Prom
 
 export function SellerHolds({ showId }: { showId: string }): ReactNode {
   return (
-    <Section title={t`Unpaid holds`}>
+    <Section title={t`Unpaid reservations`}>
       <HoldList showId={showId} />
     </Section>
   );
@@ -44,16 +44,16 @@ export function OperatorHolds({ token }: { token: string }): ReactNode {
   const [showId, setShowId] = useState<string>();
   const endHold = useEndHold(token);
   return (
-    <Section title={t`Unpaid holds`}>
-      <CommandForm label={t`List the holds`} look="plain" fields={[{ name: 'show', label: t`Show ID or link` }]} run={({ show = '' }) => Promise.resolve(setShowId(idIn(show)))} />
+    <Section title={t`Unpaid reservations`}>
+      <CommandForm label={t`List the reservations`} look="plain" fields={[{ name: 'show', label: t`Show ID or link` }]} run={({ show = '' }) => Promise.resolve(setShowId(idIn(show)))} />
       {showId && <HoldList key={showId} showId={showId} bearer={token} />}
       <CommandForm
-        label={t`End the hold`}
+        label={t`End the reservation`}
         look="danger"
         fields={[{ name: 'order', label: t`ID or link of an unpaid order` }, reasonField()]}
-        confirm={{ question: t`End this hold?`, consequence: t`The unpaid order is cancelled, its places are released, and the buyer is told.`, yes: t`Yes, end it`, no: t`Keep the hold` }}
+        confirm={{ question: t`End this reservation?`, consequence: t`The unpaid order is cancelled, its places are released, and the buyer is told.`, yes: t`Yes, end it`, no: t`Keep the reservation` }}
         run={({ order = '', reason }) => endHold(idIn(order), reason)}
-        done={t`The hold has ended.`}
+        done={t`The reservation has ended.`}
       />
     </Section>
   );
@@ -70,7 +70,7 @@ function HoldList({ showId, bearer }: { showId: string; bearer?: string }): Reac
   });
   const holds = list.data?.pages.flatMap((page) => page.data);
   if (!holds) return <ErrorNotice error={list.failureReason} />;
-  if (holds.length === 0) return <p className="soft">{t`Nobody holds places without having paid.`}</p>;
+  if (holds.length === 0) return <p className="soft">{t`There are no unpaid reservations.`}</p>;
   return (
     <>
       <ul className={css.holds}>
@@ -93,7 +93,7 @@ function HoldRow({ hold: { orderId, userId, quantity, expiresAt }, bearer }: { h
   const endHold = useEndHold(bearer);
   const end = async ({ reason }: Record<string, string>): Promise<void> => {
     await endHold(orderId, reason);
-    announce(t`The hold has ended.`);
+    announce(t`The reservation has ended.`);
   };
   return (
     <li>
@@ -101,8 +101,8 @@ function HoldRow({ hold: { orderId, userId, quantity, expiresAt }, bearer }: { h
         <span>{t`${plural({ count: quantity }, { one: '# place', other: '# places' })} until ${{ until: formatDateTime(new Date(expiresAt)) }}`}</span>
         <small>{t`Order ${{ order: orderId }} · Buyer ${{ user: userId }}`}</small>
       </p>
-      <Button aria-expanded={isOpen} aria-label={t`End the hold of order ${{ order: orderId }}`} onClick={() => setOpen(!isOpen)}>
-        {t`End the hold…`}
+      <Button aria-expanded={isOpen} aria-label={t`End the reservation of order ${{ order: orderId }}`} onClick={() => setOpen(!isOpen)}>
+        {t`End the reservation…`}
       </Button>
       {isOpen && (
         <div className={css.confirm}>

@@ -38,7 +38,7 @@ function OwnBalance(): ReactNode {
         {payouts !== 'off' && (
           <p className={css.small}>
             {payouts === 'held'
-              ? t`Proceeds are held until ${{ delay: durationText(payoutDelayMs) }} after the show ends, or after the sale of a ticket without a show. They are then due, and go out with the next transfer.`
+              ? t`Proceeds are held until ${{ delay: durationText(payoutDelayMs) }} after the show ends, or after the sale of a ticket without a show. They are then due, and go out with the next payout.`
               : t`Your share of each sale goes to your Stripe account with the payment.`}
           </p>
         )}
@@ -79,8 +79,8 @@ function Transfers({ transfers }: Pick<SellerBalance, 'transfers'>): ReactNode {
   const rows = transfers.map(({ id, amount, reversed, createdAt, test }) => [test ? t`${{ text: when(createdAt) }} (test)` : when(createdAt), money(amount, currency), money(reversed, currency), id]);
   return (
     <div className={css.stack}>
-      <h3>{t`Latest transfers`}</h3>
-      <Table label={t`Latest transfers`} head={[t`Date`, t`Amount`, t`Taken back`, t`Stripe ID`]} rows={rows} />
+      <h3>{t`Latest payouts`}</h3>
+      <Table label={t`Latest payouts`} head={[t`Date`, t`Amount`, t`Taken back`, t`Stripe ID`]} rows={rows} />
     </div>
   );
 }

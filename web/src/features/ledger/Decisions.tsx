@@ -47,7 +47,7 @@ const decisions = {
     open: 'Release early…',
     submit: 'Release',
     one: (amount: string): string => `Release ${amount} now?`,
-    all: 'Release the held money of all orders of this show?',
+    all: 'Release the held proceeds of all orders of this show?',
     consequence: `It goes out with the next payout, unless it is disputed. A later refund then depends on the payee’s money. ${final}`,
     yes: 'Yes, release',
     done: (count: number): string => `Released: ${orders(count)}.`,

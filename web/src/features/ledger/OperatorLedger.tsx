@@ -47,8 +47,8 @@ export function LedgerNotices({ token }: { token: string }): ReactNode {
         </Notice>
       )}
       {held.some(({ nearsLimit }) => nearsLimit) && (
-        <Notice tone="wait" title="Held money nears the holding limit">
-          Stripe limits how long a shop may hold a payee’s money. Release it early, or refund it. See “Held money” on the Money tab.
+        <Notice tone="wait" title="Held proceeds near the holding limit">
+          Stripe limits how long a shop may hold a payee’s money. Release it early, or refund it. See “Held proceeds” on the Money tab.
         </Notice>
       )}
     </>
@@ -110,7 +110,7 @@ function PayoutRun({ token }: { token: string }): ReactNode {
   const run = (): Promise<void> => runPayouts(token).finally(() => client.invalidateQueries({ queryKey: keys.orders }));
   return (
     <Section title="Payouts">
-      <p className="soft">Payouts run at the interval payments.payout_every, unless that is 0s. A run collects the payees’ debts and transfers what is due. It releases no held money.</p>
+      <p className="soft">Payouts run at the interval payments.payout_every, unless that is 0s. A run collects the payees’ debts and pays out what is due. It releases no held proceeds.</p>
       <CommandForm
         label="Run payouts now"
         look="plain"

@@ -71,7 +71,7 @@ export function HeldMoney({ token }: { token: string }): ReactNode {
     decisions: releaseAt ? ['release'] : [],
     amount: held,
   });
-  return <PaymentList title="Held money" none="No sale is waiting for its release." pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
+  return <PaymentList title="Held proceeds" none="No sale is waiting for its release." pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
 }
 
 export function StrandedTickets({ token }: { token: string }): ReactNode {

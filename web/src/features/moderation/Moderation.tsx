@@ -20,9 +20,9 @@ const audit_actions = {
   take_down: 'Took down',
   cancel_show: 'Cancelled show',
   take_down_show: 'Took down show',
-  end_hold: 'Ended hold',
+  end_hold: 'Ended reservation',
   pay_debt: 'Instructed to pay debts',
-  release_payout: 'Instructed to release held money',
+  release_payout: 'Instructed to release held proceeds',
   close_account: 'Closed account',
   approve_organisation: 'Approved organisation',
   refund: 'Asked for a refund',
@@ -44,7 +44,7 @@ type Values = Record<string, string>;
 const reason_field = { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' };
 const blocking = {
   question: 'Block this account?',
-  consequence: 'Its shows are stopped and its listings suspended. Its resales, holds, waiting-list places and staff links end, and unblocking does not bring those back.',
+  consequence: 'Its shows are stopped and its listings suspended. Its resales, reservations, waiting-list places and staff links end, and unblocking does not bring those back.',
   yes: 'Yes, block it',
   no: 'Do not block',
 };
@@ -85,7 +85,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
       <Section title="Accounts and orders">
         <CommandForm label="Look up" look="plain" fields={[{ name: 'query', label: 'Address, or ID of a user or an order' }, reason_field]} run={lookUp} />
         {found && <Found data={found} />}
-        {account?.blocked && <p className="soft">Its shows are stopped and its listings suspended. Its resales, holds, waiting-list places and staff links have ended. Sold tickets stay valid. Unblocking puts the listings back on sale; the seller resumes the shows.</p>}
+        {account?.blocked && <p className="soft">Its shows are stopped and its listings suspended. Its resales, reservations, waiting-list places and staff links have ended. Sold tickets stay valid. Unblocking puts the listings back on sale; the seller resumes the shows.</p>}
         {account && !account.closed && (
           <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} confirm={account.blocked ? undefined : blocking} run={toggleBlock} />
         )}

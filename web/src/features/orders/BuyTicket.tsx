@@ -34,7 +34,7 @@ export function useBuyTicket() {
         client.setQueryData<Order[]>(keys.myOrders, (orders) => orders && [order, ...orders.filter(({ id }) => id !== order.id)]);
         if (!isAsSeen(order, ticket)) return void client.invalidateQueries({ queryKey: keys.ticket(ticket.id) });
         navigate(`/orders/${order.id}`);
-        announce(t`It is held for you for ${{ duration: durationText(orderLifetimeMs) }}.`);
+        announce(t`It is reserved for you for ${{ duration: durationText(orderLifetimeMs) }}.`);
       },
     });
   return { ...buy, start };
@@ -94,7 +94,7 @@ export function BuyNotice({ ticket, buy, order }: Props & { order: Order | null 
   }
   if (taken || user?.id === ticket.userId) return null;
   const steps = [
-    { name: t`Buy`, does: t`It is held for you for ${{ duration: durationText(orderLifetimeMs) }}.` },
+    { name: t`Buy`, does: t`It is reserved for you for ${{ duration: durationText(orderLifetimeMs) }}.` },
     { name: t`Pay`, does: t`By card, within that time. Change your mind and you pay nothing.` },
     { name: t`Go`, does: t`It is yours, and only yours.` },
   ];

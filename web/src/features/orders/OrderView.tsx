@@ -21,7 +21,7 @@ import css from './OrderView.module.css';
 
 const eventNames = () => ({
   // An event without words is not shown.
-  placed: t`Held for you`,
+  placed: t`Reserved for you`,
   payment_started: t`Payment started`,
   payment_declined: t`Not paid`,
   paid: t`Paid`,
@@ -93,7 +93,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
         price={totalOf(order)}
         state={paperOf(order)}
         stamp={expired && history.length === 0 ? null : stampOf(order, expired)}
-        note={order.status === 'created' ? t`Held for you` : wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
+        note={order.status === 'created' ? t`Reserved for you` : wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
       />
       <div className={css.split}>
         <div className={css.side}>

@@ -7,7 +7,7 @@ import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { hasNoTicketLeft, isShowTakenDown, lossOf, wasLost } from './summary';
 
-const endings = () => ({ by_seller: t`The seller ended the hold`, by_operator: t`The operator ended the hold` } as Record<string, string>);
+const endings = () => ({ by_seller: t`The seller ended the reservation`, by_operator: t`The operator ended the reservation` } as Record<string, string>);
 
 export interface OutcomeProps {
   order: Order;
@@ -60,7 +60,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
         </>
       }
     >
-      {expired ? t`It was not paid in time, so it is no longer held for you.` : endedBy ? t`Nothing is held for you any more.` : t`It is no longer held for you.`} {isFree ? t`You were not charged.` : t`If you were charged, you will be refunded.`}
+      {expired ? t`It was not paid in time, so it is no longer reserved for you.` : endedBy ? t`Nothing is reserved for you any more.` : t`It is no longer reserved for you.`} {isFree ? t`You were not charged.` : t`If you were charged, you will be refunded.`}
     </Notice>
   );
 }

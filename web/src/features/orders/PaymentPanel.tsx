@@ -98,7 +98,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const isDeclined = hasStatus(payError, 402); // whatever its code: there is one for each reason
   const why = isDeclined ? { reason: payError.message, code: payError.errors[0]?.code } : declined;
   const amount = money(totalOf(order), currency);
-  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={t`Held for you`} />;
+  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={t`Reserved for you`} />;
   if (totalOf(order) === 0) {
     return (
       <div className={css.pay}>
@@ -117,7 +117,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
       {countdown}
       {why && (
         <Notice tone="bad" outcome title={isOfCard(why) ? t`The card was declined` : t`The payment did not go through`}>
-          {isOfCard(why) ? t`The bank says: ${{ reason: sentenceOf(why) }} Nothing was charged. Try another card while the ticket is held for you.` : sentenceOf(why)}
+          {isOfCard(why) ? t`The bank says: ${{ reason: sentenceOf(why) }} Nothing was charged. Try another card while the ticket is reserved for you.` : sentenceOf(why)}
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
@@ -189,7 +189,7 @@ function Charging({ order }: { order: Order }) {
       <p className="soft">
         {isSending
           ? t`Keep this page open: your payment has not been confirmed yet. Sending it again counts as the same payment: you pay at most once.`
-          : t`The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and the ticket is held for you until then.`}
+          : t`The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and the ticket is reserved for you until then.`}
       </p>
     </div>
   );

@@ -24,10 +24,10 @@ export function PendingPayment({ order, charging, letGo }: { order: Order; charg
   if (!secret) return charging;
   return (
     <div className={css.pay}>
-      <Countdown until={sale.holdUntil} outOf_ms={orderLifetimeMs} label={t`Held for you`} />
+      <Countdown until={sale.holdUntil} outOf_ms={orderLifetimeMs} label={t`Reserved for you`} />
       <div className={css.payHead} role="status" {...outcomeProps}>
         <h2>{t`Confirm this payment with your bank`}</h2>
-        <p className="soft">{t`Your bank asks for 3-D Secure authentication. You can reload this page: the ticket stays held, and you pay at most once.`}</p>
+        <p className="soft">{t`Your bank asks for 3-D Secure authentication. You can reload this page: the ticket stays reserved, and you pay at most once.`}</p>
       </div>
       {gateway === 'sandbox' ? (
         <SandboxChallenge orderId={order.id} />

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 export const cardWords = () => ({
   tok_visa: { name: t`Visa`, does: t`Pays at once.` },
   tok_mastercard: { name: t`Mastercard`, does: t`Pays at once.` },
-  tok_chargeDeclined: { name: t`Refused`, does: t`The bank says no. The ticket stays held; try another.` },
+  tok_chargeDeclined: { name: t`Refused`, does: t`The bank says no. The ticket stays reserved; try another.` },
   tok_chargeDeclinedInsufficientFunds: { name: t({ message: 'Empty', context: 'test card' }), does: t`Not enough money in the account.` },
   tok_chargeDeclinedExpiredCard: { name: t`Out of date`, does: t`The card has expired.` },
   tok_slow: { name: t`Slow bank`, does: t`Pays after a few seconds. Reload in the meantime, if you like.` },

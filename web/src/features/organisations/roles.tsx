@@ -10,7 +10,7 @@ export const roleRights = (): Record<Role, string> => ({
   owner: t`Can do everything, including payouts, members and API keys.`,
   manager: t`Can edit, sell, scan, refund and cancel, and sees the money.`,
   editor: t`Can create, edit and publish shows, and sees their sales. Cannot refund, cancel or scan.`,
-  box_office: t`Sells and refunds at the box office, sees sales, holds seats and scans tickets.`,
+  box_office: t`Sells and refunds at the box office, sees sales, sets house seats aside and scans tickets.`,
   door: t`Scans tickets.`,
 });
 

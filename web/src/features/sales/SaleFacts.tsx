@@ -15,7 +15,7 @@ export function SaleFacts({ sale, hasLinks }: { sale: Sale; hasLinks: boolean })
   const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, contact = {}, invoices = [] } = sale;
   const facts = [
     [t`Box office`, boxOffice && paymentNames()[boxOffice]],
-    [t`Code`, code],
+    [t`Promo code`, code],
     [t`Discount`, discount && money(discount, currency)],
     [t`Included booking fee`, bookingFee && money(bookingFee, currency)],
     [t`Included tax (${{ rate: percentText(taxRate ?? 0) }})`, taxRate !== undefined && money(tax, currency)],

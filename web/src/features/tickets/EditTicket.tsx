@@ -47,7 +47,7 @@ export function EditTicket({ id }: { id: string }) {
   if (!may('edit')) return <Notice tone="bad" title={t`Your role does not allow this`} actions={back} />;
   if (ticket.orderId !== undefined) {
     return (
-      <Notice tone="wait" title={t`It is on hold or sold`} actions={back}>
+      <Notice tone="wait" title={t`It is reserved or sold`} actions={back}>
         {t`A ticket can only be changed while nobody is buying it. If it becomes available again, so does this page.`}
       </Notice>
     );

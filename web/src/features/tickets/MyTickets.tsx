@@ -75,7 +75,7 @@ function Row({ ticket }: { ticket: Ticket }) {
   const status = isResale || is === 'void' ? ticket.status : undefined;
   const isGone = is === 'void' && !ticket.orderId;
   const time = 'since' in state && state.since && formatDateTime(new Date(state.since));
-  const words = { open: t`For sale`, held: time ? t`On hold since ${time}` : t`On hold`, sold: time ? t`Sold on ${time}` : t`Sold`, void: '' };
+  const words = { open: t`For sale`, held: time ? t`Reserved since ${time}` : t`Reserved`, sold: time ? t`Sold on ${time}` : t`Sold`, void: '' };
   return (
     <>
       <TicketPaper

@@ -10,7 +10,7 @@ import { useCurrency } from '@/lib/session';
 import { endsResale, historyQuery } from './oneTicket';
 
 const eventNames = () => ({
-  reserved: t`On hold for a buyer`,
+  reserved: t`Reserved for a buyer`,
   released: t`Back for sale`,
   sold: t`Sold`,
   on_resale: t`Offered for resale`,
@@ -45,7 +45,7 @@ function described(entry: TicketHistoryEntry, before: TicketHistoryEntry | undef
   const price = (of: TicketHistoryEntry) => money(of.ticket.price, currency);
   if (entry.event === 'created') return t`Listed for ${{ price: price(entry) }}`;
   if (endsResale(entry, before)) return t`Resale ended without a sale`;
-  if (entry.event === 'released' && (endsResale(after, entry) || after?.event === 'withdrawn')) return t`The hold ended`;
+  if (entry.event === 'released' && (endsResale(after, entry) || after?.event === 'withdrawn')) return t`The reservation ended`;
   if (entry.event === 'void' && entry.ticket.price === 0) return t`Returned`;
   if (entry.event !== 'edited') return eventNames()[entry.event];
   const changes: string[] = [];

@@ -17,7 +17,7 @@ import css from './listing.module.css';
 
 const actionWords = () => ({
   withdraw: { open: t`Withdraw`, about: t`Nobody can buy it afterwards. This cannot be undone.`, submit: t`Withdraw the listing`, done: t`The listing is withdrawn.` },
-  hold: { open: t`End the hold`, about: t`The buyer’s unpaid order is cancelled, and the ticket goes back on sale.`, submit: t`Cancel the buyer’s order`, done: t`The hold has ended.` },
+  hold: { open: t`End the reservation`, about: t`The buyer’s unpaid order is cancelled, and the ticket goes back on sale.`, submit: t`Cancel the buyer’s order`, done: t`The reservation has ended.` },
   cap: { open: t`Resale cap`, about: t`Leave it empty for no cap. 0 forbids resale.`, submit: t`Save the cap`, done: t`The cap is saved.` },
 });
 
@@ -66,7 +66,7 @@ function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action;
       close();
     },
   });
-  if (deferred) return <Notice tone="wait" outcome>{t`A buyer has it on hold. It is withdrawn when the hold ends, unless they pay first.`}</Notice>;
+  if (deferred) return <Notice tone="wait" outcome>{t`A buyer has reserved it. It is withdrawn when the reservation ends, unless they pay first.`}</Notice>;
   return (
     <Form label={words.open} error={error} onSubmit={() => mutate()}>
       <ErrorNotice error={error} fields={['price']} />

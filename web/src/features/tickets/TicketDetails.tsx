@@ -52,7 +52,7 @@ export function TicketDetails({ id, action, about }: Props) {
 }
 
 function stampOf(state: TicketState): { text: string; tone: 'bad' | 'quiet' } | null {
-  if (state.is === 'held') return { text: t`On hold`, tone: 'quiet' };
+  if (state.is === 'held') return { text: t`Reserved`, tone: 'quiet' };
   if (state.is !== 'sold') return null;
   return state.wasKept ? { text: t`Not for sale`, tone: 'quiet' } : { text: t`Sold`, tone: 'bad' };
 }
@@ -68,7 +68,7 @@ export function HeldNotice({ since, isResale }: { since: string; isResale: boole
       {/* It counts: nobody wants to hear that aloud. */}
       <p aria-live="off">
         {left_ms <= 0 ? t`Their time is up. Any moment now it will be sold, or back on sale.`
-        : isResale ? t`Their hold ends by ${time} (in ${left}). If they do not buy it, it is for sale again, unless its holder has withdrawn it.`
+        : isResale ? t`Their reservation ends by ${time} (in ${left}). If they do not buy it, it is for sale again, unless its holder has withdrawn it.`
         : t`It will be back on sale by ${time} (in ${left}) unless they buy it. This page will show it at once.`}
       </p>
     </Notice>

@@ -94,7 +94,7 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
       price={ticket.price}
       to={`/tickets/${ticket.id}`}
       state={state}
-      stamp={state === 'open' ? null : { text: isResale ? t`Not for sale` : state === 'sold' ? t`Sold` : t`On hold`, tone: state === 'sold' ? 'bad' : 'quiet' }}
+      stamp={state === 'open' ? null : { text: isResale ? t`Not for sale` : state === 'sold' ? t`Sold` : t`Reserved`, tone: state === 'sold' ? 'bad' : 'quiet' }}
       fresh={ticket.fresh ?? false}
       note={user && user.id === ticket.userId ? t`Your ticket` : ticket.showId ? t`Verified resale` : t`Admit one`}
     />

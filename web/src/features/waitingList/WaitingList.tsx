@@ -45,7 +45,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
 
   if (place?.orderId && place.expiresAt) {
     return (
-      <Notice tone="good" outcome title={t`Tickets are held for you`} actions={<ButtonLink look="primary" to={`/orders/${place.orderId}`}>{t`See the offer`}</ButtonLink>}>
+      <Notice tone="good" outcome title={t`Tickets are reserved for you`} actions={<ButtonLink look="primary" to={`/orders/${place.orderId}`}>{t`See the offer`}</ButtonLink>}>
         {t`The offer is open until ${{ time: formatDateTime(new Date(place.expiresAt)) }}.`}
       </Notice>
     );
@@ -54,7 +54,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
     return (
       <>
         <Notice tone="wait" outcome title={t`You are number ${{ position: place.position }} on the waiting list`} actions={<Button busy={leave.isPending} onClick={() => leave.mutate()}>{t`Leave the list`}</Button>}>
-          {wishText(place)} {t`Returned tickets are offered in order. When it is your turn, they are held for you and appear in your orders.`}
+          {wishText(place)} {t`Returned tickets are offered in order. When it is your turn, they are reserved for you and appear in your orders.`}
         </Notice>
         <ErrorNotice outcome error={leave.error} />
       </>
@@ -71,7 +71,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
         }}
       >
         <h2>{t`Waiting list`}</h2>
-        <p className="soft">{t`Returned tickets are offered in order. When it is your turn, they are held for you and appear in your orders.`}</p>
+        <p className="soft">{t`Returned tickets are offered in order. When it is your turn, they are reserved for you and appear in your orders.`}</p>
         {user ? (
           <>
             <label className={css.category}>

@@ -17,7 +17,7 @@ import { OrderSupport } from './OrderSupport';
 
 const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
   support: {
-    lead: 'Orders, accounts, organisations, listings, shows and holds, with the audit log.',
+    lead: 'Orders, accounts, organisations, listings, shows and reservations, with the audit log.',
     content: (token) => (
       <>
         <OrderSupport token={token} />

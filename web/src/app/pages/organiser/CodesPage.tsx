@@ -7,8 +7,8 @@ import { Permitted } from './Permitted';
 export function CodesPage(): ReactNode {
   return (
     <Permitted to="edit">
-      <Page title={t`Codes`}>
-        <PageHead title={t`Codes`} lead={t`A code gives a discount, opens a hidden category, or lets buyers order before the sale opens.`} />
+      <Page title={t`Promo codes`}>
+        <PageHead title={t`Promo codes`} lead={t`A promo code gives a discount, opens a hidden category, or lets buyers order before the sale opens.`} />
         <NewCode />
         <CodeList />
       </Page>

@@ -39,7 +39,7 @@ function Links({ production: { id, userId, status } }: { production: Production 
   return (
     <>
       <Link to={`/productions/${id}`}>{t`View as a buyer`}</Link>
-      {sellerId === userId && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage codes`}</Link>}
+      {sellerId === userId && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage promo codes`}</Link>}
     </>
   );
 }

@@ -31,7 +31,7 @@ function Links({ show: { id, status, userId } }: { show: Show }) {
       {isAtDoor && <a href={`/door?${new URLSearchParams({ show: id, ...(organisation ? { organisation } : {}) })}`}>{t`Check in at the door`}</a>}
       {isRunning && may('counter') && <Link to={`/box-office?show=${id}`}>{t`Sell at the box office`}</Link>}
       {isOurs && status !== 'draft' && may('sales') && <Link to={`/audience?show=${id}`}>{t`See the audience`}</Link>}
-      {isOurs && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage codes`}</Link>}
+      {isOurs && status !== 'cancelled' && may('edit') && <Link to="/codes">{t`Manage promo codes`}</Link>}
     </>
   );
 }

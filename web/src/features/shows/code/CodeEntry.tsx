@@ -12,7 +12,7 @@ export function CodeEntry({ code }: { code: CodeUse }): ReactNode {
   const [isAsked, setAsked] = useState(false);
   const opener = (
     <Button look="quiet" onClick={() => setAsked(true)}>
-      {t`Have a code?`}
+      {t`Have a promo code?`}
     </Button>
   );
   return <div className={css.code}>{isAsked || code.text ? <Suspense fallback={opener}><CodeForm code={code} takesFocus={isAsked} /></Suspense> : opener}</div>;

@@ -31,9 +31,9 @@ function CodeField({ text, error, isChecking, apply, takesFocus }: CodeUse & { t
   // The form has one field, so every refusal belongs to it.
   const errors = error ? errorEntries(error).map(({ message }) => message) : [];
   return (
-    <Form label={t`Have a code?`} error={error} onSubmit={() => apply(value.trim())}>
+    <Form label={t`Have a promo code?`} error={error} onSubmit={() => apply(value.trim())}>
       {/* eslint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had the focus */}
-      <Field label={t`Code`} autoFocus={takesFocus} autoComplete="off" autoCapitalize="characters" spellCheck={false} dir="auto" value={value} errors={errors} onChange={(event) => setTyped(event.target.value)} />
+      <Field label={t`Promo code`} autoFocus={takesFocus} autoComplete="off" autoCapitalize="characters" spellCheck={false} dir="auto" value={value} errors={errors} onChange={(event) => setTyped(event.target.value)} />
       <Button type="submit" busy={isChecking}>
         {t`Apply the code`}
       </Button>

@@ -38,7 +38,7 @@ function RowPicker({ hall, legend, stateOf, onToggle }: SeatChoice) {
           <li key={seat.index}>
             <label className={css.check}>
               <input type="checkbox" checked={stateOf(seat) === 'chosen'} aria-disabled={stateOf(seat) === 'taken'} onChange={() => onToggle?.(seat)} />
-              {nameWithKind(seat)}: {stateOf(seat) === 'resale' ? t`Resale` : legend[seat.category] === '' ? t`not for sale` : stateOf(seat) === 'taken' ? t`taken` : stateOf(seat) === 'held' ? t`held` : legend[seat.category]}
+              {nameWithKind(seat)}: {stateOf(seat) === 'resale' ? t`Resale` : legend[seat.category] === '' ? t`not for sale` : stateOf(seat) === 'taken' ? t`taken` : stateOf(seat) === 'held' ? t`house seat` : legend[seat.category]}
             </label>
           </li>
         ))}

@@ -8,7 +8,7 @@ import { type Hall, neighbour, pitch, type Point, type Seat, seatAt, type SeatSt
 import { kind_signs, kindNames, nameWithKind } from './kinds';
 import { useGestures, useView } from './useView';
 
-const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen`, held: t`held` });
+const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen`, held: t`house seat` });
 
 const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
 const zoom_step = 1.8;
@@ -90,7 +90,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false, hasR
         ))}
         {(hasHeld || hasResales) && (
           <li>
-            <span aria-hidden="true">○</span> <span>{hasHeld ? t`Held seat` : t`Resale`}</span>
+            <span aria-hidden="true">○</span> <span>{hasHeld ? t`House seat` : t`Resale`}</span>
           </li>
         )}
       </ul>

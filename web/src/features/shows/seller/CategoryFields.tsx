@@ -34,7 +34,7 @@ export function CategoryFields({ categories, error, onChange }: Props) {
     <div className={css.stack}>
       <h2>{t`Categories and prices`}</h2>
       <p className={css.small}>{t`For general admission, add a category with a capacity. Seated categories can also come with the seats. A price of 0 makes tickets free.`}</p>
-      <p id={hintId} className={css.small}>{t`Only the box office and buyers with a code for it can order a hidden category.`}</p>
+      <p id={hintId} className={css.small}>{t`Only the box office and buyers with a promo code for it can order a hidden category.`}</p>
       {categories.map((category, i) => {
         const { name, price, capacity, sharesWith, hidden, isFixed } = category;
         const follow = (other: CategoryDraft, newName = name) => (name && other.sharesWith === name ? { ...other, sharesWith: newName } : other);

@@ -78,8 +78,8 @@ function seatsText(show: Staged): string {
   const count = show.seats;
   if (count === 0) return t`There are no numbered seats yet. General admission needs none.`;
   return isProduction(show)
-    ? t`Each date has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and ends all holds and marks.`
-    : t`This show has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and ends all holds and marks.`;
+    ? t`Each date has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and clears all house seats and marks.`
+    : t`This show has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and clears all house seats and marks.`;
 }
 
 function PlanMap({ found: { plan, seatKinds } }: { found: SeatPreview }) {

@@ -42,7 +42,7 @@ export function SeatMarks({ show, bits }: Props): ReactNode {
   const hall = useMemo(() => plan.data && kinds && unpack(plan.data, kinds), [plan.data, kinds]);
   const failed = [plan, marks].find(({ failureReason }) => failureReason);
   const waiting = failed ? <LoadFailure error={failed.failureReason} retry={() => void failed.refetch()} /> : <TicketSkeletons count={1} />;
-  return <Section title={t`Held and marked seats`}>{hall && marks.data ? <Editor key={show.planTag} show={show} bits={bits} hall={hall} marks={marks.data} /> : waiting}</Section>;
+  return <Section title={t`House seats and marked seats`}>{hall && marks.data ? <Editor key={show.planTag} show={show} bits={bits} hall={hall} marks={marks.data} /> : waiting}</Section>;
 }
 
 function Editor({ show, bits, hall, marks }: Props & { hall: Hall; marks: Marks }): ReactNode {
@@ -88,11 +88,11 @@ function Editor({ show, bits, hall, marks }: Props & { hall: Hall; marks: Marks 
         <SeatMap {...choice} hasHeld />
       </div>
       <div className={css.stack}>
-        <p className="soft">{isProduction(show) ? t`Choose seats to take them off sale on all dates, such as house seats. Buyers see them as taken.` : t`Choose seats to take them off sale, such as house seats. Buyers see them as taken.`}</p>
+        <p className="soft">{isProduction(show) ? t`Choose seats to take them off sale on all dates. Buyers see them as taken.` : t`Choose seats to take them off sale. Buyers see them as taken.`}</p>
         <Notice key={mark.isSuccess ? mark.submittedAt : 0} outcome>
-          {plural({ count: held.size }, { one: '# seat is held.', other: '# seats are held.' })}
+          {plural({ count: held.size }, { one: '# house seat is set aside.', other: '# house seats are set aside.' })}
         </Notice>
-        {taken.length > 0 && <Notice tone="wait">{t`These seats stay with their buyers, and are held if they come back: ${{ seats: namesOf(taken) }}`}</Notice>}
+        {taken.length > 0 && <Notice tone="wait">{t`These seats stay with their buyers, and become house seats if they come back: ${{ seats: namesOf(taken) }}`}</Notice>}
         <p role="status">{seats.length > 0 && t`${plural({ count: seats.length }, { one: '# seat', other: '# seats' })} chosen: ${{ seats: namesOf(seats) }}`}</p>
         {seats.length > 0 && (
           <div className={css.row}>
@@ -102,7 +102,7 @@ function Editor({ show, bits, hall, marks }: Props & { hall: Hall; marks: Marks 
         )}
         <ErrorNotice error={mark.error} />
         <div className={css.row}>
-          {button({ route: 'holds' }, t`Hold the seats`, seats.some(({ index }) => !held.has(index)))}
+          {button({ route: 'holds' }, t`Make house seats`, seats.some(({ index }) => !held.has(index)))}
           {button({ route: 'holds/release' }, t`Release the seats`, seats.some(({ index }) => held.has(index)))}
         </div>
         {may('edit') && (

@@ -59,7 +59,7 @@ const fieldHints = () => ({
   saleClosesMinutesBefore: t`Minutes before the start. Empty: at the start.`,
   limitPerBuyer: t`Tickets. Empty: no limit.`,
   waitingRoom: t`How many may shop at once. Empty: no waiting room.`,
-  offerMinutes: t`Minutes for which an offer is held. Empty: a day.`,
+  offerMinutes: t`Minutes for which an offer is reserved. Empty: a day.`,
   resaleCapPercent: t`Percent of the original price. Empty: no cap. 0 forbids resale.`,
 } as Record<string, string>);
 

@@ -85,7 +85,7 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
         <div>
           <strong dir="auto">{seat}</strong>
           {prices.length > 1 ? <Select hideLabel label={t`Price of ${seat}`} value={place.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
-          {state === 'held' && <p className={css.small}>{t`Held seat`}</p>}
+          {state === 'held' && <p className={css.small}>{t`House seat`}</p>}
           {state === 'taken' && <p className={css.lost}>{t`No longer available`}</p>}
         </div>
         <Button look="quiet" aria-label={t`Remove ${seat}`} onClick={() => remove(place.seat)}>
