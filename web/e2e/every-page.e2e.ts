@@ -13,11 +13,15 @@ const house = withNode();
 
 /** The default run alternates between the themes, and the long run checks each page in both. */
 const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => is_long_run || theme === index % 2);
+/** The long run also repeats pages with unusual titles. */
+const unusual_title = /200-characters|rtl|emoji/;
 
 test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 600_000 }, async () => {
-  const { places, visit } = await everyPage(house);
+  const { places, visit, visitors } = await everyPage(house);
+  for (const { page } of visitors) await page.addInitScript(() => (window.requestIdleCallback = () => 0)); // nothing is fetched ahead
   const found: string[] = [];
   for (const [index, place] of places.entries()) {
+    if (!is_long_run && unusual_title.test(place.name)) continue;
     const { page } = await visit(place);
     for (const colorScheme of themesOf(index)) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { fillDemo } from './support/demo';
 import { withNode } from './support/house';
 import { inspect } from './support/inspect';
+import { is_long_run } from './support/longRun';
 import { operator_token } from './support/node';
 
 const phone = { viewport: { width: 390, height: 844 } };
@@ -86,7 +87,7 @@ test('the page comes with the messages of one language', async () => {
 test.each([
   { locale: 'en-US', more: /more/i, guest: 'Continue as a guest', pay: /^Pay \$/, name: 'Your name' },
   { locale: 'de-DE', more: /mehr/i, guest: 'Weiter als Gast', pay: /zahlen$/i, name: 'Ihr Name' },
-])('in $locale, a visitor gets four seats on a phone in three screens, by keyboard', async (words) => {
+].filter(({ locale }) => is_long_run || locale === 'en-US'))('in $locale, a visitor gets four seats on a phone in three screens, by keyboard', async (words) => {
   const guest = await house.visitor({ ...phone, locale: words.locale });
   const { page } = guest;
   const press = async (name: string | RegExp) => {
@@ -121,11 +122,11 @@ test('the page stays readable in both themes with any brand colour', async () =>
   await page.getByLabel('Operator token').fill(operator_token);
   await page.getByRole('button', { name: 'Open' }).click();
   const reader = await house.visitor();
-  for (const colour of ['#ffffff', '#000000', '#ffee00', '#0000ff']) {
+  for (const [colour, closestTheme] of [['#ffffff', 'light'], ['#000000', 'dark'], ['#ffee00', 'light'], ['#0000ff', 'dark']] as const) {
     await page.getByLabel('Colour').fill(colour);
     await page.keyboard.press('Enter');
     await page.getByText('Saved.').waitFor();
-    for (const colorScheme of ['light', 'dark'] as const) {
+    for (const colorScheme of is_long_run ? (['light', 'dark'] as const) : [closestTheme]) {
       await reader.page.emulateMedia({ colorScheme });
       await reader.goto('/auth/signin');
       await reader.page.getByLabel('E-mail').waitFor();

@@ -1,6 +1,7 @@
 // Where refunds, disputes, resales and payouts meet: every party's balance at Stripe, to the cent.
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { OpenDispute, Pass } from '../../src/lib/schema';
+import { is_long_run } from '../support/longRun';
 import { addressOf, openInbox } from './inbox';
 import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
 import { onboardedSeller, openShop, Purchase, quick } from './scene';
@@ -220,7 +221,7 @@ test('a payment by hand during a dispute is recorded only on request, and no ref
 });
 
 // Stripe reports the dispute while the cluster is still at the version of release 0.3.0.
-test('a seller who is told of an old reversal also hears that its dispute was won on appeal', async () => {
+test.runIf(is_long_run)('a seller who is told of an old reversal also hears that its dispute was won on appeal', async () => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ nodes: 3, settings: { ...payoutSettings('direct'), ...mail, 'cluster.version_max': 12 } });
   const { ledger } = shop.stripe;

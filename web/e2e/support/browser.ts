@@ -2,7 +2,17 @@
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type ConsoleMessage, type Page } from 'playwright-core';
 import { password } from './client';
 
+// Chromium would start a spare renderer, and others for its own address bar, for every visitor.
+const costly_features = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'InitialWebUI', 'WebUIReloadButton', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'];
+// Only the last --disable-features counts, so it repeats those that Playwright turns off on Linux.
+const playwrights_features = [
+  'AimEnabled', 'AvoidCorsURLLoaderRestartOnRedirect', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable', 'HttpsUpgrades', 'LensOverlay', 'MediaRouter', 'NetworkTimeServiceQuerying',
+  'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning',
+];
+
 const flags = [
+  `--disable-features=${[...costly_features, ...playwrights_features].join()}`,
   '--no-sandbox',
   '--disable-gpu',
   '--disable-dev-shm-usage', // containers give it little
@@ -11,7 +21,7 @@ const flags = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  '--host-resolver-rules=MAP *.stripe.com ~NOTFOUND', // tests intercept these requests
+  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1', // tests intercept the requests to Stripe
 ];
 
 export async function openBrowser(): Promise<Browser> {

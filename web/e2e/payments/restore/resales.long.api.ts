@@ -1,9 +1,10 @@
-// Offers and resales across a restore.
+// Resales across a restore, combined with disputes, gifts and refunds.
 import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../stripe/standIn';
+import { freePort } from '../../support/node';
 import { addressOf, openInbox } from '../inbox';
 import { expectBooksAgree, Parties, payoutSettings } from '../parties';
-import { onboardedSeller, openShop, Purchase } from '../scene';
+import { openShop, Purchase } from '../scene';
 import { isWaiting, recover } from './recovery';
 
 test('a resale’s chargeback is recorded only after the earlier sale’s late win, whatever arrives first', async () => {
@@ -33,26 +34,6 @@ test('a resale’s chargeback is recorded only after the earlier sale’s late w
   await expect.poll(() => webhooks.pending).toBe(0);
   await expect.poll(() => sale.sale()).toMatchObject({ refunded: 0, owed: 0, items: [{ status: 'valid' }] });
   await expectBooksAgree(shop);
-});
-
-test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until the restored shop knows of its refunds', async (mode) => {
-  const shop = await openShop({ settings: mode === 'off' ? {} : payoutSettings(mode) });
-  const payee = async () => (mode === 'off' ? shop.person() : (await onboardedSeller(shop)).seller);
-  const [seller, buyer, next] = [await payee(), await payee(), await shop.person()];
-  const [refunded, offered] = [await Purchase.paid(shop, { seller, buyer }), await Purchase.paid(shop, { seller, buyer })];
-  const offer = ({ ticketId }: Purchase) => buyer.call('POST', `/api/tickets/${ticketId}/resale`, { price: 15 });
-  await offer(offered);
-  const restore = await shop.backUp();
-  await refunded.refund();
-  await restore();
-
-  expect((await offer(refunded)).code).toBe('awaits_reconciliation');
-  const { id } = await next.ok('POST', '/api/orders', { ticketId: offered.ticketId });
-  const pay = () => next.call('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
-  expect((await pay()).code).toBe('awaits_reconciliation');
-  await recover(shop);
-  expect(await refunded.sale()).toMatchObject({ refunded: 20, items: [{ status: 'void' }] });
-  expect((await pay()).status).toBe(201);
 });
 
 describe('without payouts, a restored offer is not sold', () => {
@@ -213,19 +194,6 @@ test('a delayed mail that a resale stands is still sent, with what is withheld b
   await expect.poll(resale.sale).toMatchObject({ net: 0 });
   await shop.restart({ settings: mail });
   expect((await inbox.take(reseller, /^Your resale stands/)).text).toContain('57.00 USD of your proceeds covers');
-});
-
-test('a reseller is told that the restored ticket is still on offer', async () => {
-  const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
-  const { first, second, buy, offer } = await Parties.gather(shop);
-  const bought = await buy(first);
-  await expect.poll(async () => (await offer(bought)).status).toBe(200);
-  const restore = await shop.backUp();
-  await buy(second, { ticketId: bought.ticketId });
-  await restore();
-  await recover(shop);
-  expect((await inbox.take(await addressOf(first), /^Your ticket is back/)).text).toContain('still offered for resale');
 });
 
 test('a lost gift that was resold returns to its giver, and a payout that has reached the bank is collected later', async () => {

@@ -1,41 +1,11 @@
-// Refunds, and repayments outside the gateway, across a restore.
+// Refunds across a restore that fail, are repeated, or follow a dispute.
 import { describe, expect, test } from 'vitest';
-import { find, type Intent } from '../../stripe/objects';
+import type { Intent } from '../../stripe/objects';
 import { addressOf, openInbox } from '../inbox';
 import { booksOf, expectBooksAgree, Parties, payoutSettings } from '../parties';
 import { openShop, Purchase } from '../scene';
 import type { Shop } from '../shop';
-import { isWaiting, recover } from './recovery';
-
-/** The bank returns the purchase's refunds, and the operator pays the buyer in another way. */
-async function settleReturned(shop: Shop, { id, intent }: Pick<Purchase, 'id' | 'intent'>): Promise<void> {
-  const { ledger } = shop.stripe;
-  for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
-  // The amount is also owed while the refund is still under way.
-  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: id, refundStatus: 'failed' }]);
-  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
-  await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank transfer' });
-  await expect.poll(() => find(ledger.charges, intent.latest_charge).metadata.other_refunds_minor).toBe('2000');
-}
-
-test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is not paid again from a backup of before %s', async (moment) => {
-  const shop = await openShop();
-  const { ledger } = shop.stripe;
-  const bought = await Purchase.paid(shop);
-  let restore = await shop.backUp();
-  await bought.refund();
-  await expect.poll(bought.refunds).toEqual(['succeeded']);
-  if (moment === 'the bounce') restore = await shop.backUp();
-  await settleReturned(shop, bought);
-
-  await restore();
-  await recover(shop);
-  expect(await isWaiting(shop)).toBe(false);
-  expect(await bought.sale()).toMatchObject({ refunded: 20, owed: 0, items: [{ status: 'void' }] });
-  await shop.operator.ok('POST', `/api/admin/orders/${bought.id}/instructions`, { instruction: 'pay', reason: 'Check' });
-  expect([ledger.refunds.size, bought.kept()]).toEqual([1, 2000]);
-  expect((await shop.reconcile()).output).not.toContain('gateway=');
-});
+import { recover, settleReturned } from './recovery';
 
 test.each(['before', 'after'])('the buyer of a lost order who is paid in another way %s a restore is never paid again', async (moment) => {
   const shop = await openShop();
@@ -168,28 +138,6 @@ describe('a refund that the shop made by itself after the backup takes its ticke
     await expect.poll(placed.sale).toMatchObject({ refunded: 100, items: [{ status: 'void' }] });
     await expectBooksAgree(shop);
   });
-});
-
-test('a show is cancelled again after a restore, although its first cancellation had less to refund', async () => {
-  const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
-  const { first, seller, buy, places, cancelShow, balances } = await Parties.gather(shop);
-  const pair = await buy(first, places(2));
-  const restore = await shop.backUp();
-  await pair.refund(seller.caller, { ticketIds: [pair.ticketId] });
-  await cancelShow();
-  await expect.poll(() => balances()[0]).toBe(0);
-  await restore();
-  await cancelShow();
-  const { output } = await recover(shop);
-  expect(await isWaiting(shop), output).toBe(false);
-  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
-  expect(balances()).toEqual([0, 0, 0, 0]);
-  await expectBooksAgree(shop);
-  const address = await addressOf(first);
-  await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail')).toMatchObject({ waiting: 0 });
-  do expect((await inbox.take(address, /^Refund/)).text).toMatch(/^100\.00 USD/);
-  while (inbox.subjectsFor(address).some((subject) => subject.startsWith('Refund')));
 });
 
 test('mail about a failed dashboard refund says what was repaid, or what is still owed', async () => {

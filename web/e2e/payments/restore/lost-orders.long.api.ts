@@ -1,29 +1,10 @@
-// Payments for orders and accounts that a restored backup does not have.
+// Orders that a restore has lost, and that are also disputed or whose refunds fail.
 import { expect, test } from 'vitest';
-import type { SellerBalance } from '../../../src/lib/schema';
-import { find } from '../../stripe/objects';
 import { errorReply } from '../../stripe/standIn';
 import { addressOf, openInbox } from '../inbox';
-import { booksOf, expectBooksAgree, Parties, payoutSettings } from '../parties';
+import { booksOf, expectBooksAgree, payoutSettings } from '../parties';
 import { onboardedSeller, openShop, Purchase } from '../scene';
-import { isWaiting, recover } from './recovery';
-
-test('a lost payment is refunded although its seller has withdrawn it, and becomes the seller’s debt', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct') });
-  const { seller, account } = await onboardedSeller(shop);
-  const debt = async () => (await seller.ok<SellerBalance>('GET', '/api/seller/balance')).live.debt;
-  const restore = await shop.backUp();
-  const lost = await Purchase.paid(shop, { seller });
-  shop.stripe.ledger.payOut(account);
-  await restore();
-  expect((await recover(shop)).output).toMatch(/it is owed to the buyer \(repaired\)/);
-  await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
-  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
-  await expectBooksAgree(shop);
-  shop.stripe.ledger.topUp(account, 1900);
-  await expect.poll(async () => [account.balance, await debt()]).toEqual([0, 0]);
-  await expectBooksAgree(shop);
-});
+import { recover } from './recovery';
 
 test('the refund of a lost payment is owed and tried again like any other, and waits for a dispute', async () => {
   const shop = await openShop();
@@ -147,24 +128,6 @@ test('a seller’s debt for a lost payment that was charged back is recorded aga
   await expectBooksAgree(shop);
 });
 
-test('a payout to a seller whom the restore has lost is recorded, and taken back with its lost sale', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
-  const restore = await shop.backUp();
-  const seller = await shop.person();
-  const { url } = await seller.ok<{ url: string }>('POST', '/api/seller/onboarding', { returnUrl: `${shop.node().url}/sales` });
-  const { account } = shop.stripe.ledger.onboard(url);
-  const lost = await Purchase.paid(shop, { seller });
-  await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'release', reason: 'Delivered' });
-  await shop.operator.ok('POST', '/api/admin/payouts');
-  await restore();
-  await recover(shop);
-  await expect.poll(() => [lost.kept(), account.balance]).toEqual([0, 1900]);
-  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ overpaid: [{ amount: 19, accountId: account.id }], books: [{ due: 0, debts: 19 }] });
-  await shop.operator.ok('POST', '/api/admin/payouts');
-  expect(account.balance).toBe(0);
-  await expectBooksAgree(shop);
-});
-
 test('a buyer whose account is lost also hears of a returned refund, and of its payment in another way', async () => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: mail });
@@ -180,34 +143,4 @@ test('a buyer whose account is lost also hears of a returned refund, and of its 
   expect((await inbox.take(address, /^Your refund is delayed/)).text).toContain('still owed');
   await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank' });
   expect((await inbox.take(address, /^Refund/)).text).toContain('in another way');
-});
-
-test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller whose accounts are lost hear of their sales', async (mode) => {
-  const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
-  const restore = await shop.backUp();
-  const { first, seller, buy, resell, release, afterPayouts } = await Parties.gather(shop);
-  const [resellerAddress, sellerAddress] = [await addressOf(first), await addressOf(seller)];
-  await resell(await buy(first));
-  await release();
-  await expect.poll(afterPayouts).toEqual([-4300, -6000, 9500, 800]);
-  await restore();
-  await recover(shop);
-  await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
-  expect((await inbox.take(sellerAddress, /^Sale undone/)).text).toContain('includes your account');
-  expect((await inbox.take(resellerAddress, /^Resale undone/)).text).not.toContain('yours again');
-  if (mode === 'held') for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
-});
-
-test('without payouts a seller hears of a lost sale, and mail to someone without an address is listed as failed', async () => {
-  const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: mail });
-  const restore = await shop.backUp();
-  const { seller, intent } = await Purchase.paid(shop);
-  const address = await addressOf({ caller: seller });
-  delete find(shop.stripe.ledger.charges, intent.latest_charge).metadata.buyer_email;
-  await restore();
-  await recover(shop);
-  expect((await inbox.take(address, /^Sale undone: Concert/)).text).toContain('20');
-  await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail/failed')).toMatchObject([{ kind: 'payment_returned' }]);
 });
