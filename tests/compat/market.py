@@ -4,7 +4,7 @@ import email
 import email.policy
 import json
 import string
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Iterator
 
@@ -14,7 +14,11 @@ COMMON = SMALL | {"mail.per_address_max": "1000", "mail.folder": "mail",
                   "server.public_url": "https://tickets.example", "log.access": "false",
                   "payments.declines_per_buyer_max": "2", "payments.declines_per_address_max": "3"}
 PAYOUTS = COMMON | {"payments.connect": "true", "payments.platform_fee_basis_points": "500"}
-SETTINGS = {"market": COMMON, "payouts": PAYOUTS, "partial": PAYOUTS | {"cluster.replicas": "3"}}
+SETTINGS = {"market": COMMON, "payouts": PAYOUTS, "partial": PAYOUTS | {"cluster.replicas": "3"},
+            "theatre": PAYOUTS | {"payments.hold_payouts": "true", "archive.every": "500ms",
+                                  "payments.invoice_every": "100ms",
+                                  "accounts.sellers_need_approval": "true"}}
+DATA_KEY = {"USHER_DATA_KEY": "the data key of the theatre fixture"}
 PARTIAL_NODES = 4
 HEADERS = ("Content-Type", "Cache-Control", "Content-Disposition", "WWW-Authenticate")
 # Numbers that depend on the moment of the request.
@@ -26,6 +30,9 @@ def serve_fixture(program: Program, name: str,
                   overrides: dict[str, str] | None = None,
                   members: list[Program] | None = None) -> Iterator[list[Node]]:
     settings = SETTINGS[name] | (overrides or {})
+    if name == "theatre":
+        settings["archive.url"] = archive_url(program)
+        program = replace(program, environment=DATA_KEY | program.environment)
     if name == "partial":
         with serve_cluster(members or [program] * PARTIAL_NODES, settings) as nodes:
             eventually("three replicas of each shard", lambda: replica_counts(nodes[0]) == {3})
@@ -33,6 +40,10 @@ def serve_fixture(program: Program, name: str,
     else:
         with program.serve("data", settings) as node:
             yield [node]
+
+
+def archive_url(program: Program) -> str:
+    return f"file://{program.folder}/archive"
 
 
 def replica_counts(node: Node) -> set[int]:

@@ -175,7 +175,7 @@ class MarketData(Client):
         self.do("operator", "POST /admin/accounts/$user_blocked/block", REASON)
         self.do("closed", "DELETE /users/me", {"password": PASSWORD})
 
-    def queue_every_kind_of_mail(self) -> None:
+    def queue_mail(self) -> None:
         self.sign_up("newcomer")
         self.do("anonymous", "POST /users/password-reset", address("lister"))
         self.buy("mailed", places("general", 2))

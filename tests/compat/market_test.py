@@ -17,6 +17,7 @@ from traces import files_with
 
 BINARY = Path(os.environ["USHER_BIN"]).resolve()
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("releases/*/market.json.gz"))
+WITH_UNERASABLE_ACCOUNTS = [release for release in RELEASES if release.name == "0.3.0"]
 needs_raft = unittest.skipUnless((BINARY.parent / "libusher_raft.so").exists(), "no Raft core")
 
 
@@ -25,8 +26,8 @@ def without_tokens(mails):
     return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
 
 
-# Wrong results of a release that docs/operating/upgrading.md lists. Each request must now get the response
-# that was recorded for another one.
+# Wrong results of release 0.3.0 that docs/operating/upgrading.md lists. Each request must now get
+# the response that was recorded for another one.
 CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$show_draft")
              for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}
 DRAFT_LINK = ["POST /staff-links", {"label": "Gate", "showId": "$show_draft"}]
@@ -97,11 +98,12 @@ def up_to_column_test(sales):
 
 class Replaying(unittest.TestCase):
     maxDiff = None
-    has_former_nodes = False  # which still give the wrong results
+    has_former_nodes = False  # of release 0.3.0, which still give the wrong results
 
-    def releases(self, name):
-        self.assertTrue(RELEASES)
-        for release in RELEASES:
+    def releases(self, name, releases=RELEASES):
+        self.assertTrue(releases)
+        for release in releases:
+            self.is_0_3 = release.name == "0.3.0"  # later recordings need no corrections
             self.label = f"{release.name}/{name}"
             has_payouts = "payments.connect" in SETTINGS[name]
             self.late_notices = LATE_NOTICES + (LATE_REVERSALS if has_payouts else [])
@@ -155,16 +157,14 @@ class Replaying(unittest.TestCase):
         new = response_of(self.client(node).send(*old["request"]))
         if self.has_former_nodes and not differences(old["response"], new, old["varies"]):
             return []
-        if old["request"][1].endswith("/sales.csv") and new["status"] == 200:
-            new |= {"body": up_to_column_test(new["body"])}
-        old = self.corrected(old)
+        if self.is_0_3:
+            if old["request"][1].endswith("/sales.csv") and new["status"] == 200:
+                new |= {"body": up_to_column_test(new["body"])}
+            old = self.corrected(old)
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
 
-    def replay_mail_and_reads(self, nodes, restored=False):
-        if not self.has_former_nodes:  # which keep the books closed
-            wait_until_opened(nodes[0])
-        sent = self.client(nodes[0]).sent_mail(self.program.folder)
+    def assert_corrected_mail(self, sent):
         for subject, to, order in [] if self.has_former_nodes else self.late_notices:
             [notice] = [mail for mail in sent if mail["Subject"].startswith(subject)
                         and self.recorded["names"][order] in mail["text"]]
@@ -174,6 +174,16 @@ class Replaying(unittest.TestCase):
                     else with_sales_page(with_valid_tickets(with_date_and_venue(old)))
                     for old, new in zip(self.recorded["mail"], sent, strict=True)]
         self.assertEqual(without_tokens(sent), without_tokens(expected), self.label)
+
+    def replay_mail_and_reads(self, nodes, restored=False):
+        if not self.has_former_nodes:  # which keep the books closed
+            wait_until_opened(nodes[0])
+        sent = self.client(nodes[0]).sent_mail(self.program.folder)
+        if self.is_0_3:
+            self.assert_corrected_mail(sent)
+        else:
+            self.assertEqual(without_tokens(sent), without_tokens(self.recorded["mail"]),
+                             self.label)
         found = [line for turn, old in enumerate(self.recorded["reads"])
                  if not (restored and "/events" in old["request"][1])  # a restore voids cursors
                  for line in self.changed(nodes[turn % len(nodes)], old)]
@@ -187,11 +197,12 @@ class Replaying(unittest.TestCase):
         self.assertLess(undone.status, 300, undone.text)
 
     def replay(self, name, members=None):
-        with serve_fixture(self.program, name, members=members) as nodes:
+        held_back = {"cluster.version_max": "12"} if self.has_former_nodes else {}
+        with serve_fixture(self.program, name, held_back, members) as nodes:
             self.replay_mail_and_reads(nodes)
             for old in self.recorded["changes"]:
                 if (old["request"][:2] == USED_RESALE and old["response"]["status"] == 201
-                        and not self.has_former_nodes):
+                        and self.is_0_3 and not self.has_former_nodes):
                     self.undo_check_in_before_refund(nodes[0], old)
                 is_read = old["request"][1].startswith("GET")
                 deadline = time.monotonic() + (TIMEOUT_S if is_read else 0)
@@ -222,7 +233,7 @@ class Replay(Replaying):
         self.replay_standalone("payouts")
 
     def test_a_rewritten_shop_behaves_as_recorded_and_has_nothing_of_a_closed_account(self):
-        for program in self.releases("payouts"):
+        for program in self.releases("payouts", WITH_UNERASABLE_ACCOUNTS):
             old, new = program.folder / "data", program.folder / "rewritten"
             self.assertIn("14 accounts, 14 of them not erasable", program.run("verify", "data"))
             program.run("rebuild", "data", "--shards", "4", "--to", "rewritten")
@@ -239,7 +250,7 @@ class Replay(Replaying):
             program.run("verify", "rewritten")
 
     def test_a_rewritten_shop_is_not_restored_to_a_time_before_its_rewrite(self):
-        for program in self.releases("payouts"):
+        for program in self.releases("payouts", WITH_UNERASABLE_ACCOUNTS):
             program.run("rebuild", "data", "--shards", "4", "--to", "rewritten")
             url = f"file://{program.folder}/archive"
             settings = SETTINGS["payouts"] | {"archive.url": url, "archive.every": "100ms"}
@@ -267,14 +278,17 @@ class Replay(Replaying):
 
 
 class Mixed(Replaying):
-    has_former_nodes = True
-
     @needs_raft
     @unittest.skipUnless("USHER_FORMER" in os.environ, "USHER_FORMER is not set")
     def test_nodes_of_this_and_the_last_release_answer_each_other(self):
+        """Replays each recording that the former program can open, at its cluster version."""
+        binary = Path(os.environ["USHER_FORMER"])
+        version = subprocess.check_output([binary, "version"], text=True).split()[1]
+        known = RELEASES[:[release.name for release in RELEASES].index(version) + 1]
         for former_first in (True, False):
-            for program in self.releases("partial"):
-                former = dataclasses.replace(program, binary=Path(os.environ["USHER_FORMER"]))
+            for program in self.releases("partial", known):
+                self.has_former_nodes = self.is_0_3
+                former = dataclasses.replace(program, binary=binary)
                 first, others = (former, program) if former_first else (program, former)
                 self.replay("partial", [first, others, others, others])
 

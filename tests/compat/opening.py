@@ -4,6 +4,8 @@ from typing import Any
 
 from program import OPERATOR, Node, eventually
 
+WITHOUT_LEDGER = ("0.1.0", "0.2.0", "0.3.0")
+
 
 def wait_until_opened(node: Node) -> None:
     def is_opened() -> bool:

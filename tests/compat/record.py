@@ -197,7 +197,8 @@ def main() -> None:
             record_cluster(program, out)
         if "GET /api/shows" in routes:
             for name in SETTINGS:
-                record_market(program.binary, out, name)
+                if name != "theatre" or "GET /api/organisations" in routes:
+                    record_market(program.binary, out, name)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,9 @@
 """Records the fixtures with shows, refunds, resales, ticket codes and waiting mail.
 
 `market` has no payouts, `payouts` has them, and `partial` is a cluster with more nodes than
-replicas. NAME.json.gz holds what the release did when it opened NAME.tar.xz. The requests run
+replicas. `theatre` has the data of theatre_data.py, encrypted signing keys and an archive.
+
+NAME.json.gz holds what the release did when it opened NAME.tar.xz. The requests run
 twice, and a value that differs between the runs, such as a new ID, is listed under `varies`.
 """
 import gzip
@@ -18,11 +20,13 @@ from market import Client, differences, serve_fixture
 from market_data import MarketData
 from market_requests import MarketRequests
 from program import Program, eventually, pack
+from theatre_data import TheatreData
+from theatre_requests import TheatreRequests
 
 
 def write_data(program: Program, name: str, archive: Path) -> Client:
     with serve_fixture(program, name) as nodes:
-        data = MarketData(nodes[0])
+        data = (TheatreData if name == "theatre" else MarketData)(nodes[0])
         data.fill()
         data.sent_mail(program.folder)
     with socket.socket() as refusing:
@@ -30,15 +34,17 @@ def write_data(program: Program, name: str, archive: Path) -> Client:
         outage = {"mail.smtp_url": f"smtp://127.0.0.1:{refusing.getsockname()[1]}"}
         with serve_fixture(program, name, outage) as nodes:
             data.node = nodes[0]
-            data.queue_every_kind_of_mail()
+            data.queue_mail()
             eventually("a failure", lambda: any("error" in mail for mail in data.outbox()["next"]))
             time.sleep(1)  # for messages between aggregates
             if name != "market":
                 data.do("operator", "POST /admin/backup", {})
-            for node in nodes:
-                node.process.kill()  # leaves a redo log to recover
-    pack(archive, program.folder,
-         sorted(each.name for each in program.folder.iterdir() if each.name != "mail"))
+            if name != "theatre":  # which completes its archive when it stops
+                for node in nodes:
+                    node.process.kill()  # leaves a redo log to recover
+    # The files beside the directories name this machine's paths.
+    directories = {each.name for each in program.folder.iterdir() if each.is_dir()}
+    pack(archive, program.folder, sorted(directories - {"mail"}))
     return data
 
 
@@ -51,7 +57,8 @@ def run_requests(binary: Path, name: str, archive: Path, client: Client) -> dict
             for mail in mails:
                 for token in re.findall(r"#token=(\w+)", mail["text"]):
                     client.names[f"token_{mail['To'].split('@')[0]}"] = token
-            return {"mail": mails, **MarketRequests(client).record(with_feed=len(nodes) == 1)}
+            requests = (TheatreRequests if name == "theatre" else MarketRequests)(client)
+            return {"mail": mails, **requests.record(with_feed=len(nodes) == 1)}
 
 
 def record_market(binary: Path, out: Path, name: str) -> None:

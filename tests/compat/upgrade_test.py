@@ -7,7 +7,7 @@ from pathlib import Path
 
 import surface
 from charges_stub import serve_charges
-from opening import Opening, wait_until_opened
+from opening import WITHOUT_LEDGER, Opening, wait_until_opened
 from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
 from record import PASSWORD
 
@@ -60,7 +60,8 @@ class ReleaseCase(unittest.TestCase):
                     continue  # a restore invalidates cursors
                 self.assertEqual(new.status, old["status"], new.text)
                 expected = old["answer"]
-                if old["method"] == "GET":  # a repeated write shows the order as it was placed
+                # A repeated write shows the order as it was placed.
+                if old["method"] == "GET" and self.release.name in WITHOUT_LEDGER:
                     expected = self.opening().applied_to(old["path"], expected)
                 self.assertEqual(known_fields(new.json, expected), expected)
 
