@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from aiosmtpd.smtp import AuthResult  # type: ignore
 
 from mail_server import codes_in, parse, text_in
-from shop_case import OPERATOR, PUBLIC_URL, ROOT, SMALL, ShopCase, eventually
+from shop_case import CHEAP, OPERATOR, PUBLIC_URL, ROOT, ShopCase, eventually
 
 
 def bold_texts_in(pdf):
@@ -292,7 +292,7 @@ class Mails(ShopCase):
         self.assertEqual(len(self.mails(user)), 1)
 
     def test_the_course_profile_queues_nothing_and_old_orders_are_never_mailed(self):
-        self.settings = SMALL | {"mail.folder": "mail"}
+        self.settings = CHEAP | {"mail.folder": "mail"}
         self.start({}, "--config", str(ROOT / "config/course.toml"))
         seller, buyer = self.people()
         self.buy(buyer, ticketId=self.offer(seller))
