@@ -2,7 +2,7 @@
 #   main -> http -> market -> runtime -> (persistence | consensus) -> base; tests/tidy checks the
 #   includes too. Beside the shop's http and market stands examples/blog, on `service` as they are.
 cmake_minimum_required(VERSION 3.25)
-project(usher VERSION 0.4.0 LANGUAGES CXX)
+project(usher VERSION 0.5.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

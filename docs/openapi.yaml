@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Usher
-  version: 0.4.0
+  version: 0.5.0
   summary: A ticket marketplace whose tickets and orders are actors.
   description: |
     JSON in and out, `application/json; charset=utf-8`. A body that is not empty must be JSON, not
@@ -2984,7 +2984,7 @@ paths:
         that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
         A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
         say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
-        A refunded sale keeps its line. docs/audience.md lists the columns.
+        A refunded sale keeps its line. docs/reference/audience.md lists the columns.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
@@ -4698,9 +4698,9 @@ paths:
       operationId: getEvents
       summary: Stream, replay or poll events.
       description: |
-        Ticket events are public. Order, payment, refund and dispute events go to their buyer, and
-        payout events to their payee. The operator, and services whose token has the scope `events`,
-        see all of them.
+        The events of standalone tickets are public, but not those of a show's tickets. Order, payment,
+        refund and dispute events go to their buyer, and payout events to their payee. The operator,
+        and services whose token has the scope `events`, see all of them.
 
         Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
         `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
@@ -7689,7 +7689,7 @@ components:
     PaymentMode: {type: string, enum: [live, test, sandbox], description: Each has its own books. Only `live` is real money.}
     LedgerAccount:
       type: string
-      description: The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
+      description: The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
       enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
              receivable, takings, commission, cover, gateway_costs, counter_sales, counter_refunds, counter_owed,
              counter_takings]

@@ -2884,9 +2884,9 @@ export interface paths {
         };
         /**
          * Stream, replay or poll events.
-         * @description Ticket events are public. Order, payment, refund and dispute events go to their buyer, and
-         *     payout events to their payee. The operator, and services whose token has the scope `events`,
-         *     see all of them.
+         * @description The events of standalone tickets are public, but not those of a show's tickets. Order, payment,
+         *     refund and dispute events go to their buyer, and payout events to their payee. The operator,
+         *     and services whose token has the scope `events`, see all of them.
          *
          *     Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
          *     `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
