@@ -6,6 +6,7 @@ import unittest
 
 from ledger_shop import DIRECT, HELD, LedgerShop
 from mail_server import codes_in
+from tiers import long_only
 
 
 class WithPayouts:
@@ -179,6 +180,11 @@ class WithPayouts:
                           self.sale(second)["payout"]["withheld"]], [57, 57])
         self.assert_holder(second, self.ben)
 
+    def test_the_reseller_keeps_what_the_chargeback_leaves(self):
+        first, _ = self.resale(150, first_card="laterDispute")
+        self.charge_back(first)
+        self.assert_results(42.5, -150, 95, 12.5)
+
     def test_a_ticket_that_nobody_has_paid_for_goes_back_on_sale(self):
         first, second = self.resale(first_card="laterDispute")
         self.charge_back(first)
@@ -192,6 +198,12 @@ class WithPayouts:
         self.cancel_show()
         self.assert_results(0, 0, 0, 0)
         self.assertEqual(self.seller.scan(second), "410 ticket_void")
+
+    def test_a_cancelled_show_does_not_refund_a_buyer_who_has_charged_back(self):
+        first, _ = self.resale(first_card="laterDispute")
+        self.charge_back(first)
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
 
     def test_only_the_last_sale_can_be_refunded(self):
         first, _ = self.resale()
@@ -215,6 +227,7 @@ class HeldPayouts(WithPayouts, LedgerShop):
     settings, sends_mail = HELD, True
 
 
+@long_only
 class DirectPayouts(WithPayouts, LedgerShop):
     settings, sends_mail = DIRECT, True
 

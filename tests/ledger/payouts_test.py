@@ -33,6 +33,12 @@ class Holding(LedgerShop):
         self.settles_at(lambda: [self.release_of(first), self.release_of(second)],
                         ["2037-07-17T17:00:00.000Z"] * 2)
 
+    def test_a_seller_cannot_get_the_money_sooner_by_moving_the_show_into_the_past(self):
+        [ticket] = self.book(self.ann)
+        self.seller.does("PUT", f"shows/{self.show}", startsAt=PAST)
+        self.only_mail(self.ann, "Changed")
+        self.assertEqual(self.release_of(ticket), "2037-06-17T17:00:00.000Z")
+
     def test_held_money_refunds_every_buyer_of_a_cancelled_show(self):
         self.book(self.ann, 3)
         self.book(self.ben)
