@@ -7,6 +7,7 @@ import unittest
 from archived_shop import KEY, ArchiveCase, metric
 from person import Person
 from program import eventually
+from tiers import IS_LONG
 from traces import rare_address, traces_of
 
 
@@ -78,7 +79,7 @@ class Restore(ArchiveCase):
 
 class Damage(ArchiveCase):
     def test_a_damaged_object_is_named_with_the_last_restorable_time(self):
-        for key in KEY, "":
+        for key in [KEY, ""] if IS_LONG else [KEY]:
             self.program.environment["USHER_DATA_KEY"] = key
             with self.serving(f"data{len(key)}"):
                 self.sell("a")

@@ -15,6 +15,7 @@ from grown_test import kill, start
 from loopback import ROOT, TOKEN, Port, eventually, usher
 from placement_test import SHARDS, settle
 from recovery_test import PartialCase, metric
+from tiers import IS_LONG
 
 PARTIAL = {"Prefer": "partial"}
 SHOW = {"title": "Concert", "venue": "Hall", "startsAt": "2047-06-14T19:30", "timeZone": "UTC",
@@ -162,7 +163,8 @@ class Outage(SixNodes):
                 buyer.book(show)
             eventually(lambda: self.confirmations_to(buyer) == 2)
 
-        for side, dying, healthy in (1, left, right), (0, right, left):
+        outages = [(1, left, right), (0, right, left)]
+        for side, dying, healthy in outages if IS_LONG else outages[:1]:
             kill(*dying[:2])
             survivors = dying[2:] + healthy
             self.expect_degraded(survivors, side)

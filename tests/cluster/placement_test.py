@@ -8,6 +8,7 @@ from contextlib import contextmanager
 
 from grown_test import Case, kill, start
 from loopback import BINARY, ROOT, TOKEN, eventually
+from tiers import long_only
 
 SHARDS = 12
 WAIT = ("--wait", "1m")
@@ -141,6 +142,7 @@ class Upgrade(PlacementCase):
         self.assertEqual(one.status()["version"], 11)
         return one, two, three, tickets
 
+    @long_only
     def test_a_cluster_that_stopped_during_two_ballots_opens_and_upgrades(self):
         nodes, tickets = self.former_cluster()
         one, two, three = nodes
@@ -158,12 +160,14 @@ class Upgrade(PlacementCase):
         self.expect(two.cluster("drain", 3, "--undo"), 0)
         self.expect_tickets(three, tickets)
 
+    @long_only
     def test_an_upgrade_finishes_when_a_lost_node_is_removed(self):
         one, two, _, tickets = self.upgraded_but_for_a_lost_node()
         eventually(lambda: one.cluster("remove", 3)[0] == 0)
         settle(one, two)
         self.expect_tickets(two, tickets)
 
+    @long_only
     def test_an_upgrade_finishes_when_a_lost_node_is_replaced(self):
         one, two, three, tickets = self.upgraded_but_for_a_lost_node()
         start_current(three)

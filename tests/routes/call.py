@@ -8,8 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, Callable
 
 from route_case import Answer
-
-READ_BACK_S = 30
+from node_process import TIMEOUT_S
 
 
 @dataclass
@@ -38,7 +37,8 @@ class Call:
         body = self.body if self.body is None or isinstance(self.body, bytes) else encode(self.body)
         headers = {"Content-Type": "application/json", "Accept": "application/json",
                    **self.headers, **{name.replace("_", "-"): headers[name] for name in headers}}
-        connection = http.client.HTTPConnection("127.0.0.1", self.shop.node.port, timeout=120)
+        connection = http.client.HTTPConnection("127.0.0.1", self.shop.node.port,
+                                                timeout=2 * TIMEOUT_S)
         with contextlib.closing(connection):
             with contextlib.suppress(BrokenPipeError):  # a refusal may come before the body is read
                 connection.request(operation.method, path + self.query, body, headers)
@@ -57,7 +57,7 @@ class Call:
     def check(self, answer):
         """Checks the status, and reads the result back. Lists may lag behind a write."""
         assert answer.status == self.status, f"{answer.status} {answer.text[:500]}"
-        deadline = time.monotonic() + READ_BACK_S
+        deadline = time.monotonic() + TIMEOUT_S / 2
         while not matches(found := self.read() if self.read else content(answer), self.wanted):
             assert self.read and time.monotonic() < deadline, \
                 f"wanted {self.wanted!r:.500}\nfound {found!r:.1500}"

@@ -152,6 +152,8 @@ class Lists(unittest.TestCase):
 
 
 class Conventions(RouteCase):
+    description = "Short, because long text is slow to index"
+
     def setUp(self):
         super().setUp()
         self.start_without_mail()

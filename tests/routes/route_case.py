@@ -9,6 +9,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "customers"))
 from shop_case import PASSWORD, PUBLIC_URL, ShopCase  # noqa: E402
 from program import OPERATOR, Answer, eventually, serve_cluster  # noqa: E402
 from stand_in import stand_in_url  # noqa: E402
+from tiers import IS_SANITIZED  # noqa: E402
 
 __all__ = ["OPERATOR", "PASSWORD", "PUBLIC_URL", "Answer", "RouteCase", "eventually"]
 
@@ -22,6 +23,8 @@ SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
             "rate.signins_per_minute_per_client": "0", "rate.signups_per_minute_per_client": "0",
             "webhooks.http": "true", "webhooks.private_addresses": "true",
             "orders.guest_places_max": "10000"}
+if IS_SANITIZED:  # the largest requests would get 503 for waiting too long
+    SETTINGS["actors.ask_deadline"] = "1m"
 NUMBERS = itertools.count(1)
 
 
@@ -55,6 +58,7 @@ def longest_address(prefix="user"):
 
 class RouteCase(ShopCase):
     is_full_size = False  # whether `most` gives the limits
+    description = WIDE * 5000  # of the shows that are prepared for a case
 
     def setUp(self):
         super().setUp()
@@ -153,7 +157,7 @@ class RouteCase(ShopCase):
 
     def draft(self, **fields):
         """It has been edited once, so its version 0 is stale."""
-        body = largest_show(**fields)
+        body = largest_show(description=self.description) | fields
         show = self.node.post("/api/shows", body | {"title": "Draft"}, self.seller.session).json
         self.node.call("PUT", f"/api/shows/{show['id']}", {"title": TITLE}, self.seller.session,
                        200)

@@ -6,7 +6,7 @@ import socket
 import unittest
 
 from shop import ROOT, SMALL, ShopTest
-from tiers import IS_SANITIZED
+from tiers import IS_LONG, IS_SANITIZED
 
 CLEAN = ("section,row,seat,category,price\n"
          "Süd,A,01,Stalls,12.50\nSüd,A,02,Stalls,12.50\nSüd,B,1,Café,1200.00\n")
@@ -330,13 +330,14 @@ class Memory(ShopTest):
         is_bounded = not IS_SANITIZED
         plan, csv, seats = "application/json", "text/csv", b'{"zones":[{"rows":[{"seats":['
         long_seat = b'{"seat_number":"' + b"1" * 60_000 + b'"},'
-        for number, (kind, start, repeated, end, mib) in enumerate([
-                (plan, b"[", b"\n", b"x", 60), (plan, b'{"a":[', b"[],", b"x", 60),
-                (plan, b'["', b"a", b"\n", 60), (plan, b'{"', b"a", b'"x', 60),
-                (plan, b"[", b"1", b"x", 60), (plan, b"[", b'"' + b"a" * 1000 + b'",', b"x", 60),
-                (plan, seats, long_seat, b"x", 60), (plan, b'["', b"\x80", b"", 60),
-                (csv, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
-                (csv, b"\xef\xbb\xbf", b"\x80", b"", 60)]):
+        files = [
+            (plan, b"[", b"\n", b"x", 60), (plan, b'{"a":[', b"[],", b"x", 60),
+            (plan, b'["', b"a", b"\n", 60), (plan, b'{"', b"a", b'"x', 60),
+            (plan, b"[", b"1", b"x", 60), (plan, b"[", b'"' + b"a" * 1000 + b'",', b"x", 60),
+            (plan, seats, long_seat, b"x", 60), (plan, b'["', b"\x80", b"", 60),
+            (csv, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
+            (csv, b"\xef\xbb\xbf", b"\x80", b"", 60)]
+        for number, (kind, start, repeated, end, mib) in enumerate(files[::1 if IS_LONG else 4]):
             size = mib * MIB // (1 if is_bounded else 8)  # the sanitizer makes parsing slow
             file = start + repeated * (size // len(repeated) - 2) + end
             with self.subTest(file[:40]), self.program.serve(f"fresh{number}", SMALL) as self.node:

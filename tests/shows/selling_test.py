@@ -7,6 +7,7 @@ import sys
 import unittest
 
 from shop import DETAILS, OPERATOR, ROOT, SMALL, ShopTest, eventually, serve_cluster
+from tiers import IS_SANITIZED
 
 ROWS = "row,seat,category\n" + "".join(f"{n // 20},{n % 20},Stalls\n" for n in range(400))
 
@@ -109,7 +110,8 @@ class Selling(ShopTest):
         for _ in range(50):
             self.assertEqual(self.publish(categories=family(250_000))["available"], 250_000)
             self.order(Child=2)
-        self.assertLess(resident_mib() - before, 150)  # a record for each place would take 430
+        if not IS_SANITIZED:  # the address sanitizer keeps freed memory
+            self.assertLess(resident_mib() - before, 150)  # a record for each place would take 430
 
     def test_links_name_the_host_that_a_trusted_proxy_forwards(self):
         for proxies, host in [("127.0.0.1", "shop.example"), ("10.0.0.1", "127.0.0.1")]:

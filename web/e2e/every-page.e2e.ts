@@ -13,8 +13,8 @@ const house = withNode();
 
 /** The default run alternates between the themes, and the long run checks each page in both. */
 const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => is_long_run || theme === index % 2);
-/** The long run also repeats pages with unusual titles. */
-const unusual_title = /200-characters|rtl|emoji/;
+/** The default run shows unusual titles on the ticket's page, and the long run on the other pages too. */
+const unusual_title = /^(?!ticket-).*(200-characters|rtl|emoji)/;
 
 test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 600_000 }, async () => {
   const { places, visit, visitors } = await everyPage(house);

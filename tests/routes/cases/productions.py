@@ -18,7 +18,8 @@ def starts(count, first=0):
 
 
 def production(shop, seats=0, dates=DATES):
-    form = FORM | {"dates": starts(shop.most(dates))} | (SEATED if seats else {})
+    form = FORM | {"dates": starts(shop.most(dates)), "description": shop.description}
+    form |= SEATED if seats else {}
     made = shop.node.post("/api/productions", form, shop.seller.session).json["id"]
     if seats:
         shop.node.call("PUT", f"/api/productions/{made}/seats", seat_file(seats),
