@@ -32,45 +32,51 @@ core_lint_files() {
   older_files 'actors/market/domain/*.cpp' 'examples/blog/model/*.cpp'
 }
 
+check_format() {
+  source_files | python3 -B scripts/lint/run.py --format --jobs "${jobs:?}"
+}
+
+need_linters() {
+  need build lint
+  need_cluster
+  need_nats
+  need_peer_libraries
+  need_node
+  install_web
+  configure release  # writes the compile flags
+}
+
+run_linters() {  # [--only LIST]
+  shellcheck --shell=bash deploy/usher.bash-completion
+  # Huge pages make clang-tidy a few percent faster.
+  source_files | GLIBC_TUNABLES=glibc.malloc.hugetlb=1 \
+    python3 -B scripts/lint/run.py --jobs "${jobs:?}" "$@"
+}
+
+run_quick_linters() { USHER_ANALYZER_NODES=2000 run_linters "$@"; }
+
 lint_new() {  # [PATH...]: each language's linters on the files that are not in the baseline
-  local paths=() new
+  local paths=() absolute selected
   if [ $# -gt 0 ]; then
-    new=$(cd "${called_from:?}" && realpath -e "$@")
-    mapfile -t paths <<<"$new"
+    absolute=$(cd "${called_from:?}" && realpath -e "$@")
+    mapfile -t paths <<<"$absolute"
   fi
-  new=$(source_files "${paths[@]}" | python3 -B scripts/lint/new_files.py)
-  [ -z "${USHER_WEB_IS_LINTED:-}" ] || new=$(sed -E '/^web\/.*\.[cm]?[jt]sx?$/d' <<<"$new")
-  if grep -qE '\.(go|[ch]pp|h)$' <<<"$new"; then
-    need build
-    need_cluster
-    need_nats
-    cmake --preset dev >/dev/null  # writes the compile flags; nothing is built
-  fi
-  if grep -q '^bench/peers/go/' <<<"$new"; then need_peer_libraries; fi
-  if grep -qE '\.[cm]?[jt]sx?$' <<<"$new"; then
-    need_node
-    install_web
-  fi
-  say "linting $(grep -c . <<<"$new") new files"
-  python3 -B scripts/lint/linters.py --jobs "${jobs:?}" <<<"$new"
+  selected=$(source_files "${paths[@]}")
+  run_linters --only <(echo "$selected")
 }
 
 lint() {
-  need lint
-  export GLIBC_TUNABLES=glibc.malloc.hugetlb=1  # as for the compiler
+  need_linters
   if [ "${1:-}" = --new ]; then
     lint_new "${@:2}"
     return
   fi
-  need build
   local files how=(-p build/dev)
-  say "checking formatting and shell scripts"
-  cpp_files | xargs clang-format --dry-run -Werror
-  source_files '*.sh' | xargs shellcheck dev .ci/run deploy/debian/post* deploy/debian/prerm
-  shellcheck --shell=bash deploy/usher.bash-completion
+  say "checking formatting"
+  check_format
   case "${1:-}" in
     --quick)
-      USHER_ANALYZER_NODES=2000 lint_new
+      run_quick_linters
       return
       ;;
     --core)
@@ -84,10 +90,10 @@ lint() {
       ;;
     *) mapfile -t files < <(cd "$called_from" && realpath -e "$@") ;;
   esac
-  [ "${1:-}" = --core ] || cmake --preset dev >/dev/null
+  [ "${1:-}" = --core ] || configure dev
   say "running clang-tidy on ${#files[@]} files"
   # Standard error counts the warnings in third-party headers; ours go to standard output.
   printf '%s\0' "${files[@]}" | xargs -0 -P "$jobs" -I {} clang-tidy --quiet {} "${how[@]}" \
     2> >(grep -v -e 'warnings\? generated' -e 'warnings and' >&2)
-  if has_web && [ $# = 0 ]; then need_node && install_web && (cd web && npm run lint && npm run lint:api); fi
+  if [ $# = 0 ]; then (cd web && npm run lint:api); fi
 }

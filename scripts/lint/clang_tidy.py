@@ -12,12 +12,12 @@ from pathlib import Path
 
 # From this version on, the checks skip system headers, which saves a third of the time.
 PROGRAM = "clang-tidy-22"
-COMPILE_COMMANDS = Path("build/dev/compile_commands.json")
-ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
+COMPILE_COMMANDS = Path("build/release/compile_commands.json")
+ENTRY_POINT = re.compile(r"\bint main\(")
+INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
 # These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
-# lists that the runtime has, and the runtime's tests and the races define their own actors.
-SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters",
-            "tests/explore/races/right": "right_races", "tests/explore/races": "races"}
+# lists that the runtime has, and the runtime's tests define their own actors.
+SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters"}
 # A tenth of the analyzer's usual depth takes a quarter of the time. The quick lint sets less.
 ANALYZER_NODES = os.environ.get("USHER_ANALYZER_NODES", "20000")
 ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_NODES}"]
@@ -34,14 +34,29 @@ def units_of(files: list[Path]) -> list[list[Path]]:
 
 
 @cache
-def compile_flags() -> list[str]:
+def includes_of(file: Path) -> list[Path]:
+    """All of the project's includes start at the root, which tests/tidy checks."""
+    return [Path(name) for name in INCLUDE.findall(file.read_text())] if file.is_file() else []
+
+
+def with_includes(file: Path) -> set[Path]:
+    found, waiting = {file}, [file]
+    while waiting:
+        new = set(includes_of(waiting.pop())) - found
+        found |= new
+        waiting += new
+    return found
+
+
+@cache
+def flags() -> list[str]:
     """The macros and include folders of all targets together, since a unit spans targets."""
-    flags = {}
+    found = {}
     for entry in json.loads(COMPILE_COMMANDS.read_text()):
         for word in shlex.split(entry["command"].replace(" -isystem ", " -isystem")):
             if word.startswith(("-D", "-I", "-isystem")):
-                flags[word.partition("=")[0]] = word
-    return ["-std=c++20", *flags.values()]
+                found[word.partition("=")[0]] = word
+    return ["-std=c++20", *found.values(), *ANALYZER_DEPTH]
 
 
 def run(files: list[Path]) -> str:
@@ -55,8 +70,8 @@ def run(files: list[Path]) -> str:
             f'#include "{file}"  // NOLINT(bugprone-suspicious-include)\n' for file in files))
         reported = "|".join(re.escape(str(file)) for file in files)
         done = subprocess.run(
-            [PROGRAM, "--quiet", f"--header-filter=/({reported})$", str(unit), "--",
-             *compile_flags(), *ANALYZER_DEPTH], text=True, capture_output=True)
+            [PROGRAM, "--quiet", f"--header-filter=/({reported})$", str(unit), "--", *flags()],
+            text=True, capture_output=True)
     if done.returncode == 0:
         return ""
     return done.stdout or f"clang-tidy exited with {done.returncode}\n{done.stderr}"

@@ -2,6 +2,7 @@
 import re
 import sys
 from collections import Counter
+from functools import cache
 from pathlib import Path
 
 SUFFIXES = {
@@ -14,6 +15,7 @@ SUFFIXES = {
 SHEBANGS = {"python": rb"#!.*\bpython", "shell": rb"#!.*\b(ba|da)?sh\b"}
 
 
+@cache
 def language_of(path: Path) -> str | None:
     if not path.is_file():
         return None
@@ -41,7 +43,10 @@ def paths_in(text: str) -> list[Path]:
     return [Path(line) for line in text.splitlines() if line and not line.startswith("#")]
 
 
+def baseline() -> set[Path]:
+    return set(paths_in(Path(__file__).with_name("baseline.txt").read_text()))
+
+
 if __name__ == "__main__":
-    listed = paths_in(Path(__file__).with_name("baseline.txt").read_text())
-    for new in new_among(paths_in(sys.stdin.read()), set(listed)):
+    for new in new_among(paths_in(sys.stdin.read()), baseline()):
         print(new)

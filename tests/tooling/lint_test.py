@@ -7,26 +7,64 @@ from sandbox import GO, SOURCE, Sandbox, main
 BAD_PYTHON = "import os\n"
 UNTYPED_PYTHON = "def same(value):\n    return value\n"
 LINT = """set -eo pipefail; source scripts/lint.sh
-source_files | python3 -B scripts/lint/new_files.py | python3 -B scripts/lint/linters.py"""
+source_files | XDG_CACHE_HOME=$0/build/cache python3 -B scripts/lint/run.py "$@" """
 
 
 class Lint(Sandbox):
     def setUp(self):
         super().setUp()
-        self.need("git", "clang-tidy-22", "flake8", "mypy", "shellcheck")
+        self.need("git", "clang-format", "clang-tidy-22", "flake8", "mypy", "shellcheck")
         shutil.copytree(SOURCE / "scripts", self.folder / "scripts")
-        for name in [".clang-tidy", "tests/.clang-tidy", ".flake8", ".mypy.ini"]:
+        for name in [".clang-format", ".clang-tidy", "tests/.clang-tidy", ".flake8", ".mypy.ini"]:
             self.write(name, (SOURCE / name).read_text())
         self.write(".gitignore", "/build/\n/scripts/\n/web\n")
         self.write("scripts/lint/baseline.txt", "base/old.hpp\nbench/old.py\n")
-        self.write("build/dev/compile_commands.json",
+        self.write("build/release/compile_commands.json",
                    json.dumps([{"command": f"c++ -I{self.folder}"}]))
 
-    def findings(self):
-        return self.call("bash", "-c", LINT, status=1)
+    def findings(self, *arguments):
+        return self.call("bash", "-c", LINT, self.folder, *arguments, status=1)
 
-    def assert_clean(self):
-        self.call("bash", "-c", LINT)
+    def assert_clean(self, *arguments, **options):
+        return self.call("bash", "-c", LINT, self.folder, *arguments, **options)
+
+    def test_a_file_that_has_passed_is_not_linted_again_in_any_clone(self):
+        self.write("base/new.cpp", "int one() { return 1; }\n")
+        self.assertIn("checking 1 files", self.assert_clean())
+        clone = self.folder / "build/clone"
+        shutil.copytree(self.folder, clone, ignore=shutil.ignore_patterns("build"))
+        self.write(clone / "build/release/compile_commands.json",
+                   json.dumps([{"command": f"c++ -I{clone}"}]))
+        self.assertIn("checking 0 files; 1 have passed", self.assert_clean(cwd=clone))
+
+    def test_a_file_is_linted_again_when_a_header_behind_its_includes_changes(self):
+        self.write("base/old.hpp", "inline int divisor() { return 1; }\n")
+        self.write("base/new.hpp", '#pragma once\n#include "base/old.hpp"\n')
+        self.write("base/new.cpp", '#include "base/new.hpp"\nint f() { return 1 / divisor(); }')
+        self.write("base/other.cpp", "int one() { return 1; }\n")
+        self.assert_clean()
+        self.write("base/old.hpp", "inline int divisor() { return 0; }\n")
+        for _ in range(2):  # a failure is never remembered as a pass
+            self.assertRegex(self.findings(), "(?s)checking 2 files; 1 have passed.*DivideZero")
+
+    def test_a_file_is_linted_again_when_the_rules_change(self):
+        self.write("tests/helper.py", "LONG_ENOUGH = 1\n")
+        self.assert_clean()
+        self.write(".flake8", "[flake8]\nmax-line-length = 10\n")
+        self.assertIn("E501", self.findings())
+
+    def test_a_file_outside_the_selection_does_not_count_as_passed(self):
+        self.write("tests/bad.py", BAD_PYTHON)
+        self.write("tests/good.py", "")
+        selection = self.write("build/selection", "tests/good.py\ntests/deleted.py\n")
+        self.assertIn("checking 1 files", self.assert_clean("--only", selection))
+        self.assertIn("F401", self.findings())
+
+    def test_formatting_is_checked_in_old_files_too(self):
+        self.write("base/old.hpp", "int one();\n")
+        self.assert_clean("--format")
+        self.write("base/old.hpp", "int   one();\n")
+        self.assertIn("base/old.hpp:1:4", self.findings("--format"))
 
     def test_old_and_moved_files_are_exempt_but_a_copy_is_not(self):
         old = self.write("bench/old.py", BAD_PYTHON)

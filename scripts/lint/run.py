@@ -1,0 +1,98 @@
+"""Lints the files that have not passed yet, from the repository root.
+
+Standard input lists every file of the repository.
+"""
+import argparse
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import clang_tidy
+from cache import Passed, key_of, version_of
+from linters import CHECKS, Check, format_checks
+from new_files import baseline, language_of, new_among, paths_in
+
+PROGRAMS = {"c++": [clang_tidy.PROGRAM], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
+# The names of each language's configuration files. packages.txt and the lock files stand for the
+# versions of the other tools and of the libraries.
+SETTINGS = {"c++": [".clang-tidy"], "python": [".flake8", ".mypy.ini"],
+            "javascript": ["tsconfig.json", "package-lock.json"]}
+# These are linted although they are in the baseline.
+ALWAYS_LINTED = ("web/", "dev", ".ci/", "deploy/debian/")
+
+
+def lint_keys(language: str, files: list[Path], sources: list[Path]) -> dict[Path, str]:
+    """A C++ file depends on what it includes, and any other on all files of its language."""
+    names = ["packages.txt", *SETTINGS.get(language, [])]
+    settings = key_of([*Path("scripts/lint").glob("*.py"),
+                       *(file for file in sources if file.name in names)],
+                      *map(version_of, PROGRAMS.get(language, [])))
+    if language == "c++":
+        flags = " ".join(sorted(clang_tidy.flags())).replace(str(Path.cwd()), ".")
+        return {file: key_of(clang_tidy.with_includes(file), str(file), settings, flags)
+                for file in files}
+    others = key_of(file for file in sources if language_of(file) == language)
+    return {file: key_of([file], settings, others) for file in files}
+
+
+def format_keys(files: list[Path]) -> dict[Path, str]:
+    version = version_of("clang-format")
+    return {file: key_of([file, Path(".clang-format")], version) for file in files}
+
+
+def by_language(files: list[Path]) -> Iterator[tuple[str, list[Path]]]:
+    for language in CHECKS:
+        if found := [file for file in files if language_of(file) == language]:
+            yield language, found
+
+
+def linted_among(sources: list[Path]) -> list[Path]:
+    new = set(new_among(sources, baseline()))
+    return [file for file in sources
+            if file in new or file.suffix == ".sh" or str(file).startswith(ALWAYS_LINTED)]
+
+
+def failing_files(checks: list[Check], jobs: int) -> set[Path]:
+    """Runs the checks and prints their findings."""
+    failing: set[Path] = set()
+    with ThreadPoolExecutor(jobs) as pool:
+        for check, findings in zip(checks, pool.map(lambda check: check.run(), checks)):
+            if findings:
+                print(findings, flush=True)
+                failing.update(check.files)
+    return failing
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("--format", action="store_true", help="check the formatting of C++ instead")
+    parser.add_argument("--only", type=Path, help="a file that lists the paths to consider")
+    arguments = parser.parse_args()
+    sources = paths_in(sys.stdin.read())
+    wanted = set(paths_in(arguments.only.read_text()) if arguments.only else sources)
+
+    if arguments.format:
+        keys = format_keys([file for file in sorted(wanted) if file.suffix in (".cpp", ".hpp")])
+    else:
+        keys = {}
+        for language, files in by_language([one for one in linted_among(sources) if one in wanted]):
+            keys |= lint_keys(language, files, sources)
+    passed = Passed()
+    due = [file for file, key in keys.items() if key not in passed]
+    print(f"checking {len(due)} files; {len(keys) - len(due)} have passed before", flush=True)
+
+    checks = list(format_checks(due)) if arguments.format else [
+        check for language, files in by_language(due) for check in CHECKS[language](files)]
+    times = {file: file.stat().st_mtime_ns for file in due}
+    failing = failing_files(checks, arguments.jobs)
+    for file in set(due) - failing:
+        if file.exists() and file.stat().st_mtime_ns == times[file]:  # not edited meanwhile
+            passed.add(keys[file])
+    passed.forget_unused()
+    return 1 if failing else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
