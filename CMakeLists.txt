@@ -39,6 +39,9 @@ target_compile_features(usher_flags INTERFACE cxx_std_20)
 if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   target_compile_options(usher_flags INTERFACE
                          "$<BUILD_INTERFACE:-Wall;-Wextra;-Wshadow;-Wconversion>")
+  # __FILE__ is then the same in every clone, so a compiler cache can share the objects.
+  target_compile_options(usher_flags INTERFACE
+                         $<BUILD_INTERFACE:-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=>)
   target_compile_definitions(usher_flags INTERFACE $<BUILD_INTERFACE:USHER_LEAN_HEADERS>)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -94,6 +97,10 @@ usher_layer(usher_service FOLDERS service service/cluster service/process
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml dep_cmark dep_zlib)
+usher_layer(usher_commands FOLDERS cli cli/cluster server
+            LINK usher_http usher_actors usher_links usher_config usher_log dep_cli dep_httplib dep_cctz
+                 usher_mailer)
+target_compile_definitions(usher_commands PRIVATE USHER_VERSION="${PROJECT_VERSION}")
 foreach(layer IN ITEMS base log consensus persistence runtime subscriptions mailer front service)
   usher_units(usher_${layer} "all=.")
 endforeach()
@@ -104,11 +111,18 @@ usher_units(usher_config "sizes=sizing|units" "settings=.")
 usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
             "others=.")
 usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
-            "wiring=/wiring/" "ledger=/ledger/" "archive=/archive/"
-            "office=/(audience|codes|identity|invoices|language)/" "sales=.")
-usher_units(usher_http "shows=/shows/" "office=/(audience/|codes/|identity/|invoices/|office_)"
-            "routes=/routes/" "views=.")
-usher_cold(usher_config usher_service usher_mailer)
+            "cold=/(customers|identity|invoices)/|/audience/box_office"
+            "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
+            "wiring=/wiring/" "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
+usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations)/"
+            "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"
+            "cold=/routes/events/(subscriptions|tokens)|/routes/shows/(productions|seat_marks)"
+            "cold=/routes/sales/(reconciliation|refunds|seller_|settlements)"
+            "cold=/views/(api_page|invoices/|mail_view|organisation_view)"
+            "shows=/shows/" "routes=/routes/" "views=.")
+usher_units(usher_commands "server=^server/" "cold=.")
+usher_optimise(-O1 usher_commands usher_service usher_mailer)
+usher_optimise(-Og usher_config)
 include(cmake/catalogues.cmake)
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
@@ -116,15 +130,11 @@ configure_file(cmake/openapi_yaml.cpp.in ${PROJECT_BINARY_DIR}/openapi_yaml.cpp 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml)
 target_sources(usher_http PRIVATE ${PROJECT_BINARY_DIR}/openapi_yaml.cpp)
 
-file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cli/*.cpp
-     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp)
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
-  add_executable(usher main.cpp ${cli_sources})
-  target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
-                                      dep_httplib dep_cctz usher_mailer)
-  usher_units(usher "server=^server/" "cli=.")
-  usher_cold(usher)
-  target_compile_definitions(usher PRIVATE USHER_VERSION="${PROJECT_VERSION}")
+  add_executable(usher main.cpp)
+  target_link_libraries(usher PRIVATE usher_commands)
+  usher_link_first(usher base log domain persistence consensus runtime links codec subscriptions actors
+                   front http service mailer commands)
   if(TARGET usher_raft)
     add_dependencies(usher usher_raft)  # lies beside it, and only a node with peers loads it
   endif()

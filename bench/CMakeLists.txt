@@ -7,7 +7,7 @@ add_executable(usher-load
 target_link_libraries(usher-load PRIVATE usher_base dep_json dep_cli dep_crypto Threads::Threads)
 usher_unity(usher-load)
 add_test(NAME load_self_test COMMAND usher-load self-test)
-set_tests_properties(load_self_test PROPERTIES TIMEOUT 60)
+set_tests_properties(load_self_test PROPERTIES TIMEOUT 60 LABELS long)
 
 # The limit of cpp-httplib: a constant.
 add_executable(bare-httplib peers/bare/constant_httplib.cpp)
@@ -48,12 +48,10 @@ if(PYTHON3)
   endforeach()
   if(TARGET usher_raft)
     foreach(bench IN ITEMS on_sale show_orders headline expiry footprint scale_out)
-      usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900
+      usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900 LABEL long
         ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
              --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
     endforeach()
-    set_tests_properties(bench_smoke_headline bench_smoke_expiry bench_smoke_footprint
-                         bench_smoke_scale_out PROPERTIES LABELS long)
   endif()
   if(TARGET usher-events)
     add_test(NAME bench_smoke_events
@@ -83,12 +81,10 @@ add_subdirectory(lab)
 # Only the long tests run these, so the default test run does not spend minutes on building them.
 add_custom_target(benchmarks)
 foreach(program IN ITEMS bare-httplib journal_bench market_bench usher-fill usher-events usher_lab
-                         usher-lab usher-lab-glibc)
+                         usher-lab usher-lab-glibc usher-load usher_visitors)
   if(NOT TARGET ${program})
     continue()
   endif()
   add_dependencies(benchmarks ${program})
-  if(CMAKE_BUILD_TYPE STREQUAL "Release")
-    set_target_properties(${program} PROPERTIES EXCLUDE_FROM_ALL ON)
-  endif()
+  usher_for_long_tests(${program})
 endforeach()

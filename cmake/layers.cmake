@@ -23,7 +23,11 @@ endfunction()
 
 # usher_units(TARGET NAME=REGEX...): in a unity build, the files whose paths match REGEX are compiled
 # as one unit. The first match counts. A file is compiled alone if it matches none, or the name `apart`.
+# The unit named `cold` is for code that no buyer waits for, and is compiled with -Og.
 function(usher_units target)
+  set_source_files_properties(
+    ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_cold_cxx.cxx
+    PROPERTIES COMPILE_OPTIONS -Og)
   usher_unity(${target})
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   get_target_property(sources ${target} SOURCES)
@@ -42,14 +46,20 @@ function(usher_units target)
   endforeach()
 endfunction()
 
-# usher_cold(TARGET...): code that starts the program or serves an operator. A release compiles it
-# with -O1, which is quicker than -O2. Do not use -Os: the linker keeps the first copy of each
-# template, so the whole program would copy its strings with the small, slow code.
-function(usher_cold)
+# usher_optimise(LEVEL TARGET...): a release compiles these with -O1 or -Og, which is quicker than -O2.
+function(usher_optimise level)
   if(USHER_ASAN)
-    return()
+    set(level -Og)
   endif()
   foreach(target IN LISTS ARGN)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+  endforeach()
+endfunction()
+
+# usher_link_first(PROGRAM LAYER...): links the objects of these layers, except the cold units, before
+# all libraries. The linker keeps the first copy of each template, which must be an optimised one.
+function(usher_link_first program)
+  foreach(layer IN LISTS ARGN)
+    target_sources(${program} PRIVATE $<FILTER:$<TARGET_OBJECTS:usher_${layer}>,EXCLUDE,unity_cold_>)
   endforeach()
 endfunction()

@@ -1,9 +1,16 @@
 # One doctest executable per folder; `ctest -R domain`, or run build/*/tests/domain_tests -tc="...".
 
+# Most tests take longer to compile than to run, so they are not optimised.
+add_compile_options($<$<CONFIG:Release>:-O0>)
+
 # They are many, and have all of the node in them. What is delivered is linked as ever.
 find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
+  # A linker keeps the first copy of each template, which should be the product's optimised one.
+  # Unlike GNU ld, mold accepts a library before the objects that use it.
+  string(REPLACE "<OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+  string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
 endif()
 
 # Defined in every preset, so that the linter finds its flags.
@@ -14,68 +21,58 @@ if(USHER_ASAN)  # every program gets them, also the servers
   target_link_libraries(usher_flags INTERFACE $<BUILD_INTERFACE:$<TARGET_OBJECTS:sanitizer_hooks>>)
 endif()
 
-add_library(usher_test_main OBJECT support/main.cpp support/source_folder.cpp)
-target_link_libraries(usher_test_main PUBLIC usher_flags dep_doctest)
-set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINITIONS
-                            USHER_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+add_library(usher_test_paths STATIC support/built_files.cpp support/source_folder.cpp)
+target_link_libraries(usher_test_paths PUBLIC usher_flags)
+target_compile_definitions(usher_test_paths PRIVATE USHER_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                           USHER_BUILD_DIR="${PROJECT_BINARY_DIR}")
+usher_one_unit(usher_test_paths)
 
-# What is tested is compiled as it is delivered. Its tests run once for each time that they are
-# compiled: that takes two thirds of the time so, and half for those that don't compute.
-if(NOT USHER_ASAN)
-  add_compile_options($<$<CONFIG:Release>:-O1>)
-endif()
-set(compiled_quickly $<$<CONFIG:Release>:-O0>)
+add_library(usher_test_main OBJECT support/main.cpp)
+target_link_libraries(usher_test_main PUBLIC usher_test_paths dep_doctest)
+usher_optimise(-O1 usher_test_main usher_test_paths)
 
-# usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs... [APART files...])
-# A TIMEOUT only detects a hang. Five tests and the linter share two processors, so make it at least
-# ten times the test's CPU time.
-# COMPUTES: its tests are optimised. APART: those that define something outside their namespace.
+add_test(NAME copy_servers
+         COMMAND ${CMAKE_COMMAND} -DFROM=${PROJECT_BINARY_DIR} -DTO=${PROJECT_BINARY_DIR}/tested
+                 -P ${PROJECT_SOURCE_DIR}/cmake/copy_servers.cmake)
+set_tests_properties(copy_servers PROPERTIES FIXTURES_SETUP servers)
+
+# usher_tests(FOLDER [options of usher_add_test] LINK libs... [APART files...]): FOLDER/*_test.cpp
 function(usher_tests folder)
-  cmake_parse_arguments(arg "COMPUTES" "TIMEOUT" "LINK;APART" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
-  if(NOT sources)
-    return()
-  endif()
-  add_executable(${folder}_tests ${sources} $<TARGET_OBJECTS:usher_test_main>)
-  target_link_libraries(${folder}_tests PRIVATE dep_doctest ${arg_LINK})
-  if(NOT arg_COMPUTES)
-    target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
-  endif()
-  usher_unity(${folder}_tests AT_A_TIME 20 APART ${arg_APART})
-  usher_add_test(${folder} ${folder}_tests TIMEOUT ${arg_TIMEOUT})
+  cmake_parse_arguments(arg "" "" "LINK;APART" ${ARGN})
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
+  usher_test_program(${folder}_tests SOURCES ${sources} LINK ${arg_LINK} APART ${arg_APART})
+  usher_add_test(${folder} ${folder}_tests ${arg_UNPARSED_ARGUMENTS})
 endfunction()
 
 usher_tests(base TIMEOUT 60 LINK usher_base usher_log dep_json)
-usher_tests(domain COMPUTES TIMEOUT 60 LINK usher_domain)
+usher_tests(domain TIMEOUT 180 LINK usher_domain)
 usher_tests(codec TIMEOUT 180 LINK usher_codec)
-usher_tests(persistence COMPUTES TIMEOUT 900 LINK usher_persistence)
+usher_tests(persistence TIMEOUT 900 COST 100 LINK usher_persistence)
 usher_tests(config TIMEOUT 60 LINK usher_config)
 # No application is linked: the runtime stands alone.
 usher_tests(runtime TIMEOUT 120 LINK usher_runtime
             APART runtime/slips_test.cpp runtime/worker_pool_failures_test.cpp)
 usher_tests(links TIMEOUT 600 LINK usher_links)
-usher_tests(models COMPUTES TIMEOUT 600 LINK usher_links)
+usher_tests(models TIMEOUT 600 BUSY LINK usher_links)
 usher_tests(actors TIMEOUT 600 LINK usher_actors dep_httplib APART actors/start_test.cpp)
 usher_tests(search TIMEOUT 120 LINK usher_actors)
 usher_tests(shows TIMEOUT 300 LINK usher_actors)
-add_subdirectory(shows)
 usher_tests(customers TIMEOUT 60 LINK usher_actors)
-add_subdirectory(customers)
 # libjwt and cpp-httplib: second opinions.
 usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
-usher_tests(subscriptions COMPUTES TIMEOUT 120 LINK usher_subscriptions)
+usher_tests(subscriptions TIMEOUT 120 LINK usher_subscriptions)
 target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)
 # Subscriptions over a whole node.
 usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib APART delivery/webhook_test.cpp)
 # What turns settings into options; the commands are tested by tests/integration.
-usher_tests(cli TIMEOUT 60 LINK usher_http usher_config)
-target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
-               ${CMAKE_SOURCE_DIR}/cli/cluster/goal.cpp
-               ${CMAKE_SOURCE_DIR}/server/bookkeeper.cpp ${CMAKE_SOURCE_DIR}/server/ledger_figures.cpp
-               ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
-               ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
-usher_tests(tidy COMPUTES TIMEOUT 360 LINK usher_flags)
+usher_tests(cli TIMEOUT 60 LINK usher_commands)
+if(NOT USHER_ASAN)
+  usher_tests(tidy TIMEOUT 360 LABEL check LINK usher_flags)
+  usher_optimise(-O1 tidy_tests)
+endif()
+usher_optimise(-O1 models_tests)
+usher_optimise(-Og subscriptions_tests)
 
 if(TARGET usher_raft)
   # The product's Raft library plus consensus/raft/stay.go.
@@ -83,23 +80,12 @@ if(TARGET usher_raft)
 else()
   usher_skipped_test(cluster "Go and etcd/raft are missing, so no cluster test is built")
 endif()
-add_subdirectory(tooling)
 
 # Folders with build rules of their own.
-foreach(folder explore consensus replicas integration cluster sim blog fuzz soak repeat deploy)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+foreach(folder tooling explore consensus replicas integration cluster sim blog fuzz soak deploy web)
+  add_subdirectory(${folder})
 endforeach()
-
-add_subdirectory(docs)
-add_subdirectory(compat)
-add_subdirectory(admission)
-add_subdirectory(archive)
-add_subdirectory(ledger)
-add_subdirectory(office)
-add_subdirectory(storefront)
-add_subdirectory(routes)
+include(scripts.cmake)
 
 # `--seeds -4` was tried for ever.
 foreach(program usher-sim usher-explore usher-consensus-sim)

@@ -1,28 +1,12 @@
 # The second application: its rules and lists, simulated, and its real executable over HTTP.
-add_executable(blog_tests rules_test.cpp queries_test.cpp golden_test.cpp sim_test.cpp
-               $<TARGET_OBJECTS:usher_test_main>)
-target_link_libraries(blog_tests PRIVATE usher_blog usher_sim_world dep_doctest)
-usher_unity(blog_tests)
-target_compile_options(blog_tests PRIVATE ${compiled_quickly})
-add_test(NAME blog COMMAND blog_tests)
-set_tests_properties(blog PROPERTIES TIMEOUT 300)
-
-add_executable(blog_served_tests contract_test.cpp moderation_test.cpp
-               $<TARGET_OBJECTS:usher_test_main>)
-target_link_libraries(blog_served_tests PRIVATE usher_integration_support dep_doctest)
-target_compile_definitions(blog_served_tests PRIVATE USHER_BLOG_BIN="$<TARGET_FILE:usher-blog>")
-add_dependencies(blog_served_tests usher-blog)
-target_compile_options(blog_served_tests PRIVATE ${compiled_quickly})
-usher_unity(blog_served_tests)
-add_test(NAME blog_served COMMAND blog_served_tests)
-set_tests_properties(blog_served PROPERTIES TIMEOUT 300)
-
+usher_test_program(blog_tests LINK usher_blog usher_sim_world usher_integration_support
+                   SOURCES rules_test.cpp queries_test.cpp golden_test.cpp sim_test.cpp
+                           contract_test.cpp moderation_test.cpp)
+add_dependencies(blog_tests usher-blog)
+usher_add_test(blog_served blog_tests TIMEOUT 300 FILES contract moderation)
 if(TARGET usher_raft)
-  add_executable(blog_cluster_tests cluster_test.cpp $<TARGET_OBJECTS:usher_test_main>)
-  target_link_libraries(blog_cluster_tests PRIVATE usher_integration_support dep_doctest)
-  target_compile_definitions(blog_cluster_tests PRIVATE USHER_BLOG_BIN="$<TARGET_FILE:usher-blog>")
-  target_compile_options(blog_cluster_tests PRIVATE ${compiled_quickly})
-  add_dependencies(blog_cluster_tests usher-blog usher)
-  add_test(NAME blog_cluster COMMAND blog_cluster_tests)
-  set_tests_properties(blog_cluster PROPERTIES TIMEOUT 300)
+  target_sources(blog_tests PRIVATE cluster_test.cpp)
+  add_dependencies(blog_tests usher)
+  usher_add_test(blog_cluster blog_tests TIMEOUT 300 FILES cluster)
 endif()
+usher_add_remaining_tests(blog blog_tests TIMEOUT 300)

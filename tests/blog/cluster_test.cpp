@@ -8,6 +8,8 @@
 #include "tests/blog/support/blog_process.hpp"
 #include "tests/support/kept_port.hpp"
 
+namespace cluster_test {
+
 using namespace usher::blog_test;
 using usher::integration::eventually;
 using usher::testing::KeptPort;
@@ -123,3 +125,5 @@ TEST_CASE("a node of a cluster does not start alone, nor without a key or a plac
   CHECK(BlogProcess{{"serve", "--data", folder / "b", "--first-nodes", nodes, "--node", "3"}}
             .wait() == 1);
 }
+
+}  // namespace cluster_test

@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "tests/blog/support/blog_process.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace moderation_test {
 
@@ -242,7 +243,8 @@ kill $blog
 wait $blog || exit 1
 ! grep -rq 'info stopped' "$2"
 )";
-  const std::string command = "bash '" + (folder / "script").string() + "' '" USHER_BLOG_BIN "' '" +
+  const std::string command = "bash '" + (folder / "script").string() + "' '" +
+                              usher::testing::built::server("usher-blog") + "' '" +
                               (folder / "data").string() + "'";
   CHECK(std::system(command.c_str()) == 0);
   CHECK(run_blog("verify", folder / "data") == 0);

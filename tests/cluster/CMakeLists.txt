@@ -1,66 +1,45 @@
 # Chaos on real nodes in small: does it run, and does it find nothing? `./dev chaos` is the long one.
-add_executable(usher-histories check_histories.cpp ../integration/linearizability.cpp)
-target_link_libraries(usher-histories PRIVATE usher_flags dep_json)
+add_executable(usher-histories check_histories.cpp)
+target_link_libraries(usher-histories PRIVATE usher_integration_support)
 
-find_package(Python3 COMPONENTS Interpreter)
-if(Python3_FOUND)
-  add_test(NAME cluster_judge COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/judge_test.py)
-  set_tests_properties(cluster_judge PROPERTIES TIMEOUT 60)
+usher_python_test(cluster_judge judge_test.py TIMEOUT 60)
+usher_python_test(show_orders show_orders_test.py TIMEOUT 400 COST 60 ARGS --buffer)
+if(NOT TARGET usher_raft)
+  return()
 endif()
-if(Python3_FOUND AND TARGET usher)
-  add_test(NAME show_orders
-           COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/show_orders_test.py --buffer)
-  set_tests_properties(show_orders PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
-endif()
-if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
-  add_test(NAME cluster_search COMMAND ${Python3_EXECUTABLE}
-           ${CMAKE_SOURCE_DIR}/tests/search/cluster_search_test.py ${CMAKE_BINARY_DIR})
-  set_tests_properties(cluster_search PROPERTIES TIMEOUT 180)
-  add_test(NAME cluster_chaos
-           COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seconds 20 --seed 1
-                   --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out)
-  # 77: not root, or no namespaces. Slower than a minute only where others take the processors.
-  set_tests_properties(cluster_chaos PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77
-                       PROCESSORS 4)
-  add_test(NAME cluster_chaos_grown
-           COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seconds 40 --seed 1 --grown
-                   --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out-grown)
-  set_tests_properties(cluster_chaos_grown PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77
-                       PROCESSORS 4 LABELS long)
+# For ./dev test cluster, which also selects cluster_sim.
+add_custom_target(cluster_tests DEPENDS usher usher-blog usher_next usher_faulty_io usher_other_clock
+                                        usher-histories sim_tests)
+usher_python_test(cluster_search ../search/cluster_search_test.py TIMEOUT 180 ARGS ${CMAKE_BINARY_DIR})
 
-  foreach(suite IN ITEMS Restore Links Commands Clock Transfer LargeTransfer SlowTransfer)
-    string(TOLOWER cluster_grown_${suite} name)
-    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/grown_test.py
-                                  --buffer ${suite})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
+# These need root and network namespaces, and are skipped without them.
+function(chaos_test name)
+  usher_python_test(cluster_${name} run TIMEOUT 900 ARGS --seed 1 --build ${CMAKE_BINARY_DIR}
+                    --out ${CMAKE_CURRENT_BINARY_DIR}/out-${name} ${ARGN})
+  set_tests_properties(cluster_${name} PROPERTIES PROCESSORS 4)
+endfunction()
+chaos_test(chaos --seconds 20 COST 500)
+chaos_test(chaos_grown --seconds 40 --grown LABEL long)
+chaos_test(resize_short --resize calm --shards 12 --rate 30 LABEL long)
+chaos_test(resize_calm --resize calm LABEL long)
+chaos_test(resize_faults --resize faults LABEL long)
+
+# loopback_suites(SUBJECT classes... [LONG classes...]): one test for each class of SUBJECT_test.py.
+function(loopback_suites subject)
+  set(label "")
+  foreach(suite IN LISTS ARGN)
+    if(suite STREQUAL "LONG")
+      set(label long)
+      continue()
+    endif()
+    string(TOLOWER cluster_${subject}_${suite} name)
+    usher_python_test(${name} ${subject}_test.py TIMEOUT 400 COST 60 LABEL ${label}
+                      ARGS --buffer ${suite})
   endforeach()
-  set_tests_properties(cluster_grown_restore cluster_grown_commands cluster_grown_largetransfer
-                       cluster_grown_slowtransfer PROPERTIES LABELS long)
-
-  function(loopback_suites subject)
-    foreach(suite IN LISTS ARGN)
-      string(TOLOWER cluster_${subject}_${suite} name)
-      add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B
-               ${CMAKE_CURRENT_SOURCE_DIR}/${subject}_test.py --buffer ${suite})
-      set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
-    endforeach()
-  endfunction()
-  loopback_suites(placement Upgrade Removals Moves Repairs)
-  loopback_suites(recovery Backup Force ForceFromBackup)
-  loopback_suites(outage Outage Cut)
-  loopback_suites(orphans Orphans)
-  loopback_suites(partial_reads Shop Blog)
-
-  function(resize_test name)
-    add_test(NAME cluster_resize_${name}
-             COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seed 1 --resize ${ARGN}
-                     --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out-${name})
-    set_tests_properties(cluster_resize_${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77
-                         PROCESSORS 4)
-  endfunction()
-  resize_test(short calm --shards 12 --rate 30)
-  resize_test(calm calm)
-  resize_test(faults faults)
-  set_tests_properties(cluster_resize_short cluster_resize_calm cluster_resize_faults
-                       cluster_recovery_force cluster_recovery_forcefrombackup PROPERTIES LABELS long)
-endif()
+endfunction()
+loopback_suites(grown Links Clock Transfer LONG Restore Commands LargeTransfer SlowTransfer)
+loopback_suites(placement Upgrade Removals Moves Repairs)
+loopback_suites(recovery Backup LONG Force ForceFromBackup)
+loopback_suites(outage Outage Cut)
+loopback_suites(orphans Orphans)
+loopback_suites(partial_reads Shop Blog)

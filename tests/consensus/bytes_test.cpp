@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+namespace bytes_test {
+
 using namespace usher::consensus;
 
 namespace {
@@ -130,3 +132,5 @@ TEST_CASE("a span that can't be one is refused") {
     CHECK_FALSE(reads(span));
   }
 }
+
+}  // namespace bytes_test

@@ -5,6 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
+namespace factory_test {
+
 using namespace usher::consensus;
 
 namespace {
@@ -48,3 +50,5 @@ TEST_CASE("a library that is something else is an error") {
   REQUIRE_FALSE(core);
   CHECK(core.error() == "libm.so.6 is not a consensus library");
 }
+
+}  // namespace factory_test

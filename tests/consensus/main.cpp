@@ -7,6 +7,7 @@
 #include "tests/consensus/campaign.hpp"
 #include "tests/consensus/scale.hpp"
 #include "tests/consensus/scenes.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace {
 
@@ -95,7 +96,7 @@ int study_scale(const Study& study) {
 int main(int argc, char** argv) {
   CLI::App app{"Simulates a cluster of consensus cores, deterministically, seed by seed."};
   Campaign campaign;
-  campaign.plan.library = USHER_RAFT_LIBRARY;
+  campaign.plan.library = usher::testing::built::raft_for_simulations;
   campaign.processes = std::max(1u, std::thread::hardware_concurrency());
   std::string mutant;
   bool is_alone = false;

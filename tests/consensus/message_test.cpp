@@ -8,6 +8,8 @@
 
 #include "consensus/bytes.hpp"
 
+namespace message_test {
+
 using namespace usher::consensus;
 
 namespace {
@@ -174,3 +176,5 @@ TEST_CASE("appends that follow each other are one, with what the last says is co
   CHECK(join(first, append_of({13, {{message_entries_max - 2, 5}}, {}}, behind)));
   CHECK_FALSE(join(first, append_of({13, {{message_entries_max - 1, 5}}, {}}, behind)));
 }
+
+}  // namespace message_test

@@ -7,13 +7,16 @@
 
 #include "tests/consensus/campaign.hpp"
 #include "tests/consensus/scenes.hpp"
+#include "tests/support/built_files.hpp"
 
 using namespace usher::consensus;
 using namespace usher::consensus::sim;
 
 namespace {
 
-Plan plan_of(Mutant mutant) { return {.library = USHER_RAFT_LIBRARY, .mutant = mutant}; }
+Plan plan_of(Mutant mutant) {
+  return {.library = usher::testing::built::raft_with_mutants, .mutant = mutant};
+}
 
 std::string first_finding_of_scenes(const Plan& plan) {
   for (const Scene& scene : scenes())
@@ -29,7 +32,8 @@ u64 first_seed_that_finds(Plan plan, u64 seeds) {
 }
 
 void switch_core(CoreMutant mutant) {
-  void* handle = ::dlopen(USHER_RAFT_LIBRARY, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
+  void* handle =
+      ::dlopen(usher::testing::built::raft_with_mutants, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
   REQUIRE(handle != nullptr);
   auto* mutate = reinterpret_cast<void (*)(std::int32_t)>(::dlsym(handle, "core_mutate"));
   const bool is_mutable = mutate != nullptr;

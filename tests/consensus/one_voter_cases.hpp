@@ -6,6 +6,7 @@
 
 #include "consensus/bytes.hpp"
 #include "tests/consensus/given_core.hpp"
+#include "tests/support/built_files.hpp"
 
 using namespace usher::consensus;
 using namespace usher::consensus::test;

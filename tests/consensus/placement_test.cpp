@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <map>
 
+namespace placement_test {
+
 using namespace usher::consensus::sim;
 
 namespace {
@@ -88,3 +90,5 @@ TEST_CASE("a group without a majority is left as it is, and one without room get
   CHECK(without({1, 2}, four, Domain::rack, {{1, 2, 3}, {2, 3, 4}}) ==
         Placement{{1, 2, 3}, {3, 4}});
 }
+
+}  // namespace placement_test

@@ -1,7 +1,7 @@
 // etcd/raft behind the interface: as one voter it says what the other core says, and what has
 // members is in the scenes.
 #define USHER_CORE_KIND CoreKind::cluster
-#define USHER_CORE_LIBRARY USHER_RAFT_LIBRARY
+#define USHER_CORE_LIBRARY usher::testing::built::raft
 #include <array>
 #include <random>
 #include <thread>
@@ -39,24 +39,25 @@ TEST_CASE("raft: a new replica says nothing, whatever time it is, until it is to
 
 TEST_CASE("raft: every scene is played to its end") {
   for (const sim::Scene& scene : sim::scenes()) {
-    const auto finding = sim::play(scene, {.library = USHER_RAFT_LIBRARY});
+    const auto finding = sim::play(scene, {.library = usher::testing::built::raft});
     CHECK_MESSAGE(finding.empty(), finding);
   }
 }
 
 TEST_CASE("raft: one voter, nothing acknowledged is lost in crashes") {
   for (sim::u64 seed = 1; seed <= 10; ++seed) {
-    const auto outcome = sim::run_seed({.seed = seed, .nodes = 1, .library = USHER_RAFT_LIBRARY});
+    const auto outcome =
+        sim::run_seed({.seed = seed, .nodes = 1, .library = usher::testing::built::raft});
     CHECK_MESSAGE(outcome.finding.empty(), outcome.finding);
   }
 }
 
 TEST_CASE("raft: the same seed gives the same trace, another seed another") {
-  const sim::Plan plan{.seed = 5, .library = USHER_RAFT_LIBRARY};
+  const sim::Plan plan{.seed = 5, .library = usher::testing::built::raft};
   const auto first = sim::run_seed(plan);
   CHECK(first.finding.empty());
   CHECK(first.trace == sim::run_seed(plan).trace);
-  CHECK(first.trace != sim::run_seed({.seed = 6, .library = USHER_RAFT_LIBRARY}).trace);
+  CHECK(first.trace != sim::run_seed({.seed = 6, .library = usher::testing::built::raft}).trace);
 }
 
 // Raft may find that what a peer says can't be, and stop. But what was parsed here can be read
@@ -125,7 +126,7 @@ TEST_CASE("raft: no message that parses is one that the library can't read") {
 TEST_CASE("raft: cores on several threads do not see each other") {
   constexpr sim::u64 seeds = 4;
   const auto run = [](sim::u64 seed) {
-    return sim::run_seed({.seed = seed, .library = USHER_RAFT_LIBRARY});
+    return sim::run_seed({.seed = seed, .library = usher::testing::built::raft});
   };
   std::vector<sim::Outcome> alone;
   for (sim::u64 seed = 1; seed <= seeds; ++seed) alone.push_back(run(seed));

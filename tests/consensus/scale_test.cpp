@@ -4,6 +4,10 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/built_files.hpp"
+
+namespace scale_test {
+
 using namespace usher::consensus::sim;
 
 namespace {
@@ -14,7 +18,7 @@ Study small() {
   return {.layout = {.nodes = 12, .racks = 4},
           .shards = shards,
           .writes_per_second = 100,
-          .library = USHER_RAFT_LIBRARY};
+          .library = usher::testing::built::raft_for_simulations};
 }
 
 Study in_regions(int regions) {
@@ -102,3 +106,5 @@ TEST_CASE("the same seed gives the same figures, and another one others") {
   ++study.seed;
   CHECK(measure(study).trace != first.trace);
 }
+
+}  // namespace scale_test

@@ -3,7 +3,10 @@
 #include <doctest/doctest.h>
 
 #include "tests/consensus/campaign.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/long_run.hpp"
+
+namespace sim_test {
 
 using namespace usher::consensus::sim;
 
@@ -15,7 +18,7 @@ const u64 slow_seeds = 60 / share;
 constexpr unsigned processes = 2;
 
 Report run_clean(Campaign campaign) {
-  campaign.plan.library = USHER_RAFT_LIBRARY;
+  campaign.plan.library = usher::testing::built::raft_for_simulations;
   campaign.processes = processes;
   Report report = run(campaign);
   if (!report.finding.empty())
@@ -73,3 +76,5 @@ TEST_CASE("syncs that last depose nobody, and a disk that hangs lets another lea
       {.plan = {.election_ticks = slow_election_ticks, .syncs_are_slow = true, .is_calm = true},
        .seeds = slow_seeds / 2});
 }
+
+}  // namespace sim_test

@@ -5,6 +5,8 @@
 #include <limits>
 #include <string>
 
+namespace types_test {
+
 using namespace usher::consensus;
 
 namespace {
@@ -96,3 +98,5 @@ TEST_CASE("alone is who is the only member, whatever of the log is committed") {
     CHECK(is_alone(opening));
   }
 }
+
+}  // namespace types_test

@@ -1,7 +1,8 @@
 # Schedules of the simulated node, and of races (docs/lab/explore.md, docs/lab/workbook.md).
 add_library(usher_explore STATIC diagram.cpp schedule.cpp script_file.cpp shrink.cpp subject.cpp)
 target_link_libraries(usher_explore PUBLIC usher_flags dep_expected)
-usher_unity(usher_explore)
+usher_one_unit(usher_explore)
+usher_optimise(-O1 usher_explore)
 
 # Each in races/, and without its defect in races/right/. They register themselves.
 set(races)
@@ -12,28 +13,17 @@ foreach(race aba.cpp deadlock.cpp double_expiry.cpp double_refund.cpp lost_updat
 endforeach()
 add_library(usher_races OBJECT stage.cpp ${races})
 target_link_libraries(usher_races PUBLIC usher_explore)
-# They are small, so most of their compile time goes to this header.
-target_precompile_headers(usher_races PRIVATE stage.hpp)
-target_compile_options(usher_races PRIVATE ${compiled_quickly})
+usher_one_unit(usher_races)
 
-add_library(usher_explore_slot STATIC slot/crowd.cpp slot/hall.cpp slot/mutations.cpp slot/sale.cpp)
-target_link_libraries(usher_explore_slot PUBLIC usher_simulation)
-target_compile_options(usher_explore_slot PRIVATE ${compiled_quickly})
-usher_unity(usher_explore_slot)
-
-add_executable(usher-explore main.cpp node.cpp $<TARGET_OBJECTS:usher_races>)
-target_link_libraries(usher-explore PRIVATE usher_explore usher_explore_slot dep_cli)
-if(PYTHON3)
-  add_test(NAME explore_command
-           COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py $<TARGET_FILE:usher-explore>)
-  set_tests_properties(explore_command PROPERTIES TIMEOUT 360)
-  # `./dev test explore` builds the targets whose names begin with the folder's.
-  add_custom_target(explore_command DEPENDS usher-explore)
-endif()
+add_executable(usher-explore slot/crowd.cpp slot/hall.cpp slot/mutations.cpp slot/sale.cpp node.cpp
+               main.cpp)
+target_link_libraries(usher-explore PRIVATE usher_races usher_simulation dep_cli)
+usher_one_unit(usher-explore APART main.cpp)
+usher_python_test(explore_command command_test.py TIMEOUT 360 BUSY ARGS $<TARGET_FILE:usher-explore>)
+# `./dev test explore` builds the targets whose names begin with the folder's.
+add_custom_target(explore_command DEPENDS usher-explore)
 
 # No actor is linked: it is built in seconds.
-add_executable(explore_tests explore_test.cpp $<TARGET_OBJECTS:usher_races>
-               $<TARGET_OBJECTS:usher_test_main>)
-target_link_libraries(explore_tests PRIVATE usher_explore dep_doctest)
-add_test(NAME explore COMMAND explore_tests)
-set_tests_properties(explore PROPERTIES TIMEOUT 360 LABELS long)
+usher_test_program(explore_tests SOURCES explore_test.cpp LINK usher_races)
+usher_for_long_tests(explore_tests)
+usher_add_test(explore explore_tests TIMEOUT 360 BUSY LABEL long)

@@ -1,6 +1,7 @@
-# One program per parser of outside bytes. With USHER_FUZZ and clang: libFuzzer targets, which run
+# One target per parser of outside bytes. With USHER_FUZZ and clang: libFuzzer programs, which run
 # until they are stopped: ./dev fuzz framing
-# Otherwise: the same properties over the corpus and seeded mutations of it, as ctest fuzz_NAME.
+# Otherwise one program checks the same properties over each corpus and seeded mutations of it, as
+# ctest fuzz_NAME.
 
 # One input may take this long. Typical inputs take microseconds; the limit catches quadratic work.
 set(input_seconds 2)
@@ -21,6 +22,7 @@ function(fuzzed_sources folder)
   endforeach()
 endfunction()
 
+file(GLOB fuzzers CONFIGURE_DEPENDS *_fuzz.cpp)
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # libFuzzer needs instrumented code. Only the parsers and what they link to are compiled, which
   # saves time and avoids asio's coroutines, which Clang 14 cannot compile.
@@ -47,7 +49,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
                  problem sale_view)
   target_sources(usher_fuzzed PRIVATE ${PROJECT_BINARY_DIR}/catalogues.cpp)
-  target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined
+  target_compile_options(usher_fuzzed PUBLIC -O1 -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
@@ -55,37 +57,33 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # Clang 14 needs these to read headers that declare coroutines, as in .clang-tidy.
   target_compile_definitions(usher_fuzzed PUBLIC __cpp_impl_coroutine=201902L ASIO_HAS_CO_AWAIT=1
                              ASIO_HAS_STD_COROUTINE=1)
-  set(fuzzed usher_fuzzed)
+  add_library(usher_fuzz_entry OBJECT libfuzzer_entry.cpp)
+  target_link_libraries(usher_fuzz_entry PUBLIC usher_fuzzed)
+  add_custom_target(fuzzers)
 else()
-  set(fuzzed usher_http usher_config usher_consensus)
-  add_library(usher_fuzz_replay OBJECT replay_main.cpp)
-  target_link_libraries(usher_fuzz_replay PRIVATE usher_flags)
-  target_compile_definitions(usher_fuzz_replay PRIVATE USHER_FUZZ_INPUT_SECONDS=${input_seconds})
+  add_executable(fuzz_replay ${fuzzers} replay_main.cpp)
+  target_link_libraries(fuzz_replay PRIVATE usher_http usher_config usher_consensus)
+  target_compile_definitions(fuzz_replay PRIVATE USHER_FUZZ_INPUT_SECONDS=${input_seconds})
+  usher_one_unit(fuzz_replay)
+  usher_optimise(-Og fuzz_replay)
 endif()
 
-add_custom_target(fuzzers)
-file(GLOB fuzzers CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp)
 foreach(source IN LISTS fuzzers)
   get_filename_component(target ${source} NAME_WE)
   string(REGEX REPLACE "_fuzz$" "" name ${target})
   set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   if(TARGET usher_fuzzed)
     add_executable(${target} ${source})
+    target_link_libraries(${target} PRIVATE usher_fuzz_entry)
+    add_dependencies(fuzzers ${target})
     # libFuzzer adds new inputs to the first folder, which must not be the kept corpus.
     set(found ${CMAKE_BINARY_DIR}/found/${name})
     file(MAKE_DIRECTORY ${found})
-    set(arguments -max_total_time=60 -timeout=${input_seconds} ${found} ${corpus})
+    usher_add_test(fuzz_${name} ${target} TIMEOUT 120
+                   ARGS -max_total_time=60 -timeout=${input_seconds} ${found} ${corpus})
+  elseif(name IN_LIST with_large_inputs)
+    usher_add_test(fuzz_${name} fuzz_replay TIMEOUT 120 ARGS ${corpus} --large)
   else()
-    add_executable(${target} ${source} $<TARGET_OBJECTS:usher_fuzz_replay>)
-    set(arguments ${corpus})
-    if(name IN_LIST with_large_inputs)
-      list(APPEND arguments --large)
-    else()
-      target_compile_options(${target} PRIVATE ${compiled_quickly})
-    endif()
+    usher_add_test(fuzz_${name} fuzz_replay TIMEOUT 120 ARGS ${corpus})
   endif()
-  target_link_libraries(${target} PRIVATE ${fuzzed})
-  add_dependencies(fuzzers ${target})
-  add_test(NAME fuzz_${name} COMMAND ${target} ${arguments})
-  set_tests_properties(fuzz_${name} PROPERTIES TIMEOUT 120)
 endforeach()

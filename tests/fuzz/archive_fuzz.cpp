@@ -4,8 +4,11 @@
 #include <cstdlib>
 
 #include "actors/market/archive/archive_format.hpp"
+#include "tests/fuzz/target.hpp"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace archive_fuzz {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace usher::archive;
   const std::string_view bytes{reinterpret_cast<const char*>(data), size};
   if (const auto name = ChainName::parse(bytes); name && name->text() != bytes) std::abort();
@@ -22,3 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+const usher::fuzz::Target registration{"archive", test_one_input};
+
+}  // namespace archive_fuzz

@@ -9,6 +9,9 @@
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/listings/question_codec.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace ask_frames_fuzz {
 
 namespace {
 
@@ -63,9 +66,13 @@ void check_answer(std::string_view bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view bytes{reinterpret_cast<const char*>(data), size};
   check_ask(bytes);
   check_answer(bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"ask_frames", test_one_input};
+
+}  // namespace ask_frames_fuzz

@@ -15,6 +15,9 @@
 #include "actors/cluster/membership/small_file.hpp"
 #include "base/hex.hpp"
 #include "persistence/checksum.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace cluster_files_fuzz {
 
 namespace {
 
@@ -106,7 +109,7 @@ void check_checksum_line(const fs::path& file, const std::string& bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   static const DataFolder folder;
   const std::string text{reinterpret_cast<const char*>(data), size};
   check_membership(folder.path(), with_checksum(text));
@@ -114,3 +117,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_checksum_line(folder.path() / "file", text);
   return 0;
 }
+
+const usher::fuzz::Target registration{"cluster_files", test_one_input};
+
+}  // namespace cluster_files_fuzz

@@ -5,6 +5,9 @@
 #include <cstdlib>
 
 #include "config/settings.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace config_fuzz {
 
 namespace {
 
@@ -82,9 +85,13 @@ void check_override(std::string_view text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view text{reinterpret_cast<const char*>(data), size};
   check_file(text);
   check_override(text);
   return 0;
 }
+
+const usher::fuzz::Target registration{"config", test_one_input};
+
+}  // namespace config_fuzz

@@ -5,6 +5,9 @@
 
 #include "consensus/bytes.hpp"
 #include "consensus/factory.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace consensus_message_fuzz {
 
 namespace {
 
@@ -54,7 +57,7 @@ void check_is_skipped(const Message& message) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   Message message;
   if (!parse_message(bytes, message)) return 0;
@@ -64,3 +67,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_is_skipped(message);
   return 0;
 }
+
+const usher::fuzz::Target registration{"consensus_message", test_one_input};
+
+}  // namespace consensus_message_fuzz

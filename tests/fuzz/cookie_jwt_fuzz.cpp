@@ -8,6 +8,9 @@
 
 #include "http/front/base64.hpp"
 #include "http/requests/auth.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace cookie_jwt_fuzz {
 
 namespace {
 
@@ -51,7 +54,7 @@ void check_signed(const AuthOptions& auth, std::string_view header, std::string_
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   static const AuthOptions auth = options();
   const std::string_view bytes{reinterpret_cast<const char*>(data), size};
 
@@ -74,3 +77,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   demand(from_base64(base64_url(bytes)) == bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"cookie_jwt", test_one_input};
+
+}  // namespace cookie_jwt_fuzz

@@ -28,6 +28,9 @@
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "base/bytes.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace event_codec_fuzz {
 
 namespace {
 
@@ -141,7 +144,7 @@ struct Whole {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view bytes{reinterpret_cast<const char*>(data), size};
   ByteReader reader{bytes};
   const std::uint16_t type = reader.u16();
@@ -158,3 +161,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     demand(write_versioned_state(*whole) == bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"event_codec", test_one_input};
+
+}  // namespace event_codec_fuzz

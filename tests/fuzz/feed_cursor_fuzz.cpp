@@ -5,6 +5,9 @@
 
 #include "http/front/base64.hpp"
 #include "service/cluster/feed_names.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace feed_cursor_fuzz {
 
 namespace {
 
@@ -19,9 +22,13 @@ void check_cursor(std::string_view text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view bytes{reinterpret_cast<const char*>(data), size};
   check_cursor(bytes);
   check_cursor("1c9a07f3." + http::base64_url(bytes));
   return 0;
 }
+
+const usher::fuzz::Target registration{"feed_cursor", test_one_input};
+
+}  // namespace feed_cursor_fuzz

@@ -2,8 +2,11 @@
 #include <cstdlib>
 
 #include "tests/fuzz/framing_property.hpp"
+#include "tests/fuzz/target.hpp"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace framing_fuzz {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace usher::http;
   static const FramingLimits small{.request_line_bytes_max = 64,
                                    .head_bytes_max = 256,
@@ -19,3 +22,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (!testing::framing_property_holds(bytes, seed, defaults)) std::abort();
   return 0;
 }
+
+const usher::fuzz::Target registration{"framing", test_one_input};
+
+}  // namespace framing_fuzz

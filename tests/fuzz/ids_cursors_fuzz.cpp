@@ -8,6 +8,9 @@
 #include "http/front/text.hpp"
 #include "http/routes/listing.hpp"
 #include "http/views/conditional.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace ids_cursors_fuzz {
 
 namespace {
 
@@ -63,7 +66,7 @@ void check_conditions(const std::string& text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string text{reinterpret_cast<const char*>(data), size};
   check_id(text);
   check_paging(text);
@@ -71,3 +74,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static_cast<void>(client_key(text));
   return 0;
 }
+
+const usher::fuzz::Target registration{"ids_cursors", test_one_input};
+
+}  // namespace ids_cursors_fuzz

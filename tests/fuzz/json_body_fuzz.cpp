@@ -7,6 +7,9 @@
 #include "http/requests/order_request.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/requests/validation.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace json_body_fuzz {
 
 namespace {
 
@@ -50,7 +53,7 @@ void check_offer(const JsonBody& body, const ValidationLimits& limits) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   Request request;
   request.headers.add("Content-Type", "application/json");
   request.body.assign(reinterpret_cast<const char*>(data), size);
@@ -75,3 +78,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   demand(refund ? refund->tickets.size() <= refund_tickets_max : refund.error().status == 400);
   return 0;
 }
+
+const usher::fuzz::Target registration{"json_body", test_one_input};
+
+}  // namespace json_body_fuzz

@@ -4,8 +4,11 @@
 
 #include "actors/cluster/membership/layout.hpp"
 #include "base/bytes.hpp"
+#include "tests/fuzz/target.hpp"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace layout_fuzz {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace usher;
   ByteReader in{{reinterpret_cast<const char*>(data), size}};
   const Layout layout = read_layout(in);
@@ -20,3 +23,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (read_layout(again) != layout || read_report(again) != report || !again.done()) std::abort();
   return 0;
 }
+
+const usher::fuzz::Target registration{"layout", test_one_input};
+
+}  // namespace layout_fuzz

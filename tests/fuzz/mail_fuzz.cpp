@@ -8,6 +8,9 @@
 #include "actors/market/domain/accounts/audit_entry.hpp"
 #include "actors/market/mail/mime.hpp"
 #include "actors/market/mail/smtp_reply.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace mail_fuzz {
 
 namespace {
 
@@ -32,7 +35,7 @@ void check_round_trip(const std::string& input) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string input{reinterpret_cast<const char*>(data), size};
   demand(!read_link_token("key", MailKind::reset_password, input, 0));
   demand(!read_place_token("key", 1, input, 0));
@@ -59,3 +62,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   demand(!read_smtp_refusal("MAIL", input, input).is_permanent);
   return 0;
 }
+
+const usher::fuzz::Target registration{"mail", test_one_input};
+
+}  // namespace mail_fuzz

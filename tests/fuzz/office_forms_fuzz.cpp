@@ -7,6 +7,9 @@
 #include "base/text.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/office_forms.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace office_forms_fuzz {
 
 namespace {
 
@@ -32,7 +35,7 @@ bool is_valid(const Validated<T>& read) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   if (const auto code = read_code_form(bytes, nullptr, {}); is_valid(code)) {
     const Discount& off = code->terms.discount;
@@ -59,3 +62,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check_text(search->text, OrderSearch::length_max);
   return 0;
 }
+
+const usher::fuzz::Target registration{"office_forms", test_one_input};
+
+}  // namespace office_forms_fuzz

@@ -8,6 +8,9 @@
 #include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/transport/frames.hpp"
 #include "base/bytes.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace peer_link_fuzz {
 
 namespace {
 
@@ -119,10 +122,14 @@ void check_standing(std::string_view bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   check_stream(bytes);
   check_greeting(bytes);
   check_standing(bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"peer_link", test_one_input};
+
+}  // namespace peer_link_fuzz

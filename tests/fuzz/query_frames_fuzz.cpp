@@ -11,6 +11,9 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/queries/query_frames.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace query_frames_fuzz {
 
 namespace {
 
@@ -56,7 +59,7 @@ void check_log_part(const std::string& bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   if (const auto request = parse_query_request(bytes)) demand(encode(*request) == bytes);
   check_page(bytes);
@@ -69,3 +72,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_row<SubscriptionRow>(bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"query_frames", test_one_input};
+
+}  // namespace query_frames_fuzz

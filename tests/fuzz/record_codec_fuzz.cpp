@@ -9,6 +9,9 @@
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/wal/acked_file.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace record_codec_fuzz {
 
 namespace {
 
@@ -112,7 +115,7 @@ void check_values(std::string_view bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   for (const auto& tried : {bytes, with_checksum(bytes)}) {
     check_record(tried);
@@ -122,3 +125,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_written_record(bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"record_codec", test_one_input};
+
+}  // namespace record_codec_fuzz

@@ -9,6 +9,9 @@
 #include "base/bytes.hpp"
 #include "persistence/checksum.hpp"
 #include "persistence/wal/redo.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace redo_log_fuzz {
 
 namespace {
 
@@ -113,7 +116,7 @@ void check_record(const std::string& record) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   for (const auto& tried : {bytes, with_checksum(bytes)}) {
     check_record(tried);
@@ -124,3 +127,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (const auto number = read_redo_key(bytes)) demand(redo_key(*number) == bytes);
   return 0;
 }
+
+const usher::fuzz::Target registration{"redo_log", test_one_input};
+
+}  // namespace redo_log_fuzz

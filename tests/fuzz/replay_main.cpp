@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
+#include "tests/fuzz/target.hpp"
 
 namespace {
 
@@ -24,6 +24,7 @@ constexpr std::size_t input_bytes_max = 4'096;
 constexpr int large_inputs = 20;
 constexpr std::size_t large_input_bytes = 256 * 1024;  // the default of limits.body_bytes_max
 
+usher::fuzz::TestOneInput test_one_input = nullptr;
 std::string current;
 
 void show_input(int) {
@@ -56,7 +57,7 @@ void run(std::string input) {
   const itimerval limit{{0, 0}, {USHER_FUZZ_INPUT_SECONDS, 0}};
   ::setitimer(ITIMER_PROF, &limit, nullptr);
   current = std::move(input);
-  LLVMFuzzerTestOneInput(reinterpret_cast<const std::uint8_t*>(current.data()), current.size());
+  test_one_input(reinterpret_cast<const std::uint8_t*>(current.data()), current.size());
 }
 
 std::vector<std::string> corpus_of(const std::filesystem::path& folder) {
@@ -134,6 +135,12 @@ class Mutator {
 int main(int argc, char** argv) {
   const bool runs_large = argc == 3 && std::string{argv[2]} == "--large";
   if (argc != 2 && !runs_large) return 2;
+  const std::string name = std::filesystem::path{argv[1]}.filename();
+  if (!usher::fuzz::targets().contains(name)) {
+    std::fprintf(stderr, "no fuzz target is named after the folder %s\n", argv[1]);
+    return 2;
+  }
+  test_one_input = usher::fuzz::targets().at(name);
   std::signal(SIGPROF, exceed_time_limit);
   std::signal(SIGABRT, show_input);
   const auto corpus = corpus_of(argv[1]);

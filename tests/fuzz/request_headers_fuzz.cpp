@@ -18,7 +18,10 @@
 #include "http/requests/auth.hpp"
 #include "http/requests/cross_origin.hpp"
 #include "http/requests/idempotency.hpp"
+#include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
+
+namespace request_headers_fuzz {
 
 namespace {
 
@@ -248,7 +251,7 @@ void check_cookies(const std::string& value) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto lines = split({reinterpret_cast<const char*>(data), size}, '\n');
   const std::string& first = lines.front();
   const std::string second = lines.size() > 1 ? lines[1] : "";
@@ -264,3 +267,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_cookies(first);
   return 0;
 }
+
+const usher::fuzz::Target registration{"request_headers", test_one_input};
+
+}  // namespace request_headers_fuzz

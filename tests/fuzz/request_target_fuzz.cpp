@@ -11,7 +11,10 @@
 #include "http/front/router.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/shows/seat_file.hpp"
+#include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
+
+namespace request_target_fuzz {
 
 namespace {
 
@@ -125,7 +128,7 @@ void check_route(Request request) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string target{reinterpret_cast<const char*>(data), size};
   const auto request = parsed(target);
   const auto expected = expected_request(target);
@@ -145,3 +148,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_route(*request);
   return 0;
 }
+
+const usher::fuzz::Target registration{"request_target", test_one_input};
+
+}  // namespace request_target_fuzz

@@ -11,6 +11,9 @@
 #include "http/requests/shows/json_tree.hpp"
 #include "http/requests/shows/seat_import.hpp"
 #include "http/requests/shows/show_form.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace seats_fuzz {
 
 namespace {
 
@@ -40,7 +43,7 @@ void check_json(const std::string& bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   if (const auto text = http::decode_seat_file(bytes, "")) {
     http::ImportRules rules{{}, {}, /*allows_unpriced=*/true};
@@ -65,3 +68,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                        [&](TimeMs start) { return start > 0 && start < form->details.starts_at; }));
   return 0;
 }
+
+const usher::fuzz::Target registration{"seats", test_one_input};
+
+}  // namespace seats_fuzz

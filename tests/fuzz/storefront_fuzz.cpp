@@ -11,6 +11,9 @@
 #include "http/requests/shows/picture_import.hpp"
 #include "http/views/page_parts.hpp"
 #include "http/views/shows/description_html.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace storefront_fuzz {
 
 namespace {
 
@@ -53,7 +56,7 @@ void check_forms(const std::string& text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string text{reinterpret_cast<const char*>(data), size};
   check_description(text);
   check_page(text);
@@ -61,3 +64,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (usher::http::check_picture(text) && size < 3) std::abort();
   return 0;
 }
+
+const usher::fuzz::Target registration{"storefront", test_one_input};
+
+}  // namespace storefront_fuzz

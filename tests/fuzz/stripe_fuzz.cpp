@@ -5,6 +5,9 @@
 #include "actors/market/payments/stripe_balance.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
+#include "tests/fuzz/target.hpp"
+
+namespace stripe_fuzz {
 
 namespace {
 
@@ -36,7 +39,7 @@ void check_object(const stripe::Json& object) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view input{reinterpret_cast<const char*>(data), size};
   demand(!stripe::verify_signature(input, input, {"whsec_fuzz"}, 1'000, 300'000));
   if (const auto hint = stripe::parse_event(input))
@@ -44,3 +47,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_object(stripe::parsed(input));
   return 0;
 }
+
+const usher::fuzz::Target registration{"stripe", test_one_input};
+
+}  // namespace stripe_fuzz

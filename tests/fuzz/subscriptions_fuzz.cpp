@@ -9,7 +9,10 @@
 #include "http/front/public_event.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/subscriptions.hpp"
+#include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
+
+namespace subscriptions_fuzz {
 
 namespace {
 
@@ -145,7 +148,7 @@ void check_event_id(const Json& body, std::size_t shards) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   Request request;
   request.headers.add("Content-Type", "application/json");
   request.body.assign(reinterpret_cast<const char*>(data), size);
@@ -164,3 +167,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_event_id(*body, 128);
   return 0;
 }
+
+const usher::fuzz::Target registration{"subscriptions", test_one_input};
+
+}  // namespace subscriptions_fuzz

@@ -5,8 +5,11 @@
 
 #include "actors/market/admission/ticket_code.hpp"
 #include "base/text.hpp"
+#include "tests/fuzz/target.hpp"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace ticket_code_fuzz {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace usher;
   static const SigningKey key = signing_key_from({});
   const std::string_view text{reinterpret_cast<const char*>(data), size};
@@ -22,3 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (code->is_signed_by(key) != is_genuine) std::abort();
   return 0;
 }
+
+const usher::fuzz::Target registration{"ticket_code", test_one_input};
+
+}  // namespace ticket_code_fuzz

@@ -12,6 +12,7 @@
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace cluster_away_test {
 
@@ -24,7 +25,7 @@ constexpr const char* day_s = "86400";
 
 Environment with_clock_ahead(const std::string& seconds) {
   Environment all = test_secrets();
-  all.emplace_back("LD_PRELOAD", USHER_OTHER_CLOCK);
+  all.emplace_back("LD_PRELOAD", usher::testing::built::other_clock);
   all.emplace_back("USHER_TEST_CLOCK_AHEAD_S", seconds);
   all.emplace_back("ASAN_OPTIONS", "verify_asan_link_order=0");
   return all;

@@ -11,6 +11,8 @@
 #include "tests/integration/support/shop.hpp"
 #include "tests/support/damaged_tables.hpp"
 
+namespace cluster_damage_test {
+
 using namespace usher::integration;
 using usher::testing::flip_tables_of;
 using usher::testing::has_merged_tables_of;
@@ -124,3 +126,5 @@ TEST_CASE("a node whose whole disk hangs ends all the same") {
   CHECK_FALSE(Client{shop.port(1), "seller"}.offer().empty());
   CHECK(shop[3].wait() == 3);
 }
+
+}  // namespace cluster_damage_test

@@ -13,6 +13,8 @@
 #include "tests/integration/support/shop.hpp"
 #include "tests/integration/support/taken_port.hpp"
 
+namespace cluster_placement_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -260,3 +262,5 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
   const auto verified = run_usher({"verify", shop.data(2)});
   CHECK_MESSAGE(verified.status == 0, verified.out, verified.err);
 }
+
+}  // namespace cluster_placement_test

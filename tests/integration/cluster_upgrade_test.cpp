@@ -13,6 +13,7 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace cluster_upgrade_test {
 
@@ -198,7 +199,7 @@ TEST_CASE("nodes are upgraded to the next release and back, and no customer noti
   };
   const int spoken = version();
   Environment next_release = test_secrets();
-  next_release.emplace_back(program_variable, USHER_NEXT);
+  next_release.emplace_back(program_variable, usher::testing::built::server("usher_next"));
 
   const Arguments as_before{"--set", "cluster.version_max=" + std::to_string(spoken)};
   (void)roll_under_load(shop, [&](int node) { shop.start(node, as_before, next_release); });

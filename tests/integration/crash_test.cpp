@@ -10,6 +10,8 @@
 #include "tests/integration/support/server_process.hpp"
 #include "tests/support/long_run.hpp"
 
+namespace crash_test {
+
 using namespace usher::integration;
 using std::chrono::milliseconds;
 
@@ -130,3 +132,5 @@ TEST_CASE("SIGTERM: what is in flight is answered, the exit is 0 and the directo
   CHECK(report.at("clean") == true);
   CHECK(report.at("orders").at("complete") == 1);
 }
+
+}  // namespace crash_test

@@ -8,6 +8,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace disk_full_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -145,3 +147,5 @@ TEST_CASE("a store that would fill the disk is not begun") {
     fs::remove_all(to);
   }
 }
+
+}  // namespace disk_full_test

@@ -10,6 +10,7 @@
 #include "tests/http/raw_client.hpp"
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/faults.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace hanging_disk_test {
 
@@ -76,7 +77,7 @@ kill -9 $node 2> /dev/null
 wait $node
 )";
   const std::string command = "bash '" + (folder / "script").string() + "' '" + usher_program() +
-                              "' '" + std::string{USHER_FAULTY_IO} + "' '" +
+                              "' '" + std::string{usher::testing::built::faulty_io} + "' '" +
                               folder.path().string() + "'";
   CHECK(WEXITSTATUS(std::system(command.c_str())) == 0);
   CHECK(faults.fired("sync_hangs") > 0);

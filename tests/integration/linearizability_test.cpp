@@ -14,6 +14,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace linearizability_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -273,3 +275,5 @@ TEST_CASE("reads without an answer do not make the search longer") {
   history.push_back(op(6, 7, Call::get, 0, 5));
   CHECK(check_ticket(history, 100) == Verdict::linearizable);
 }
+
+}  // namespace linearizability_test

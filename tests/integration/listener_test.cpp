@@ -11,8 +11,11 @@
 #include "tests/integration/support/nats_server.hpp"
 #include "tests/integration/support/program.hpp"
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/kept_port.hpp"
 #include "tests/support/source_folder.hpp"
+
+namespace listener_test {
 
 using namespace usher::integration;
 
@@ -125,7 +128,8 @@ TEST_CASE("the same over NATS") {
   const auto replica = folder / "replica";
   Shop shop{folder / "data"};
   const auto bridge = [&](const std::vector<std::string>& more) {
-    std::vector<std::string> words{USHER_NATS, "--shop", shop.address(), "--nats", broker.url()};
+    std::vector<std::string> words{usher::testing::built::nats_bridge, "--shop", shop.address(),
+                                   "--nats", broker.url()};
     words.insert(words.end(), more.begin(), more.end());
     return std::make_unique<Program>(words,
                                      std::vector<std::string>{"USHER_TOKEN=" + shop.token("nats")});
@@ -138,3 +142,5 @@ TEST_CASE("the same over NATS") {
   });
 }
 #endif
+
+}  // namespace listener_test

@@ -12,6 +12,9 @@
 #include "tests/integration/support/nats_server.hpp"
 #include "tests/integration/support/program.hpp"
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/built_files.hpp"
+
+namespace nats_test {
 
 using namespace usher::integration;
 
@@ -51,7 +54,8 @@ class Town {  // a shop, a broker, and who carries events from the one to the ot
   [[nodiscard]] Program start(const std::string& what, const std::string& host = "127.0.0.1",
                               const std::string& nats = {}) const {
     const auto shop = "http://" + host + ":" + std::to_string(server_.port());
-    return Program{{USHER_NATS, "--shop", shop, "--nats", nats.empty() ? broker.url() : nats, what},
+    return Program{{usher::testing::built::nats_bridge, "--shop", shop, "--nats",
+                    nats.empty() ? broker.url() : nats, what},
                    {"USHER_TOKEN=" + token_}};
   }
   [[nodiscard]] int run(const std::string& what) const { return start(what).wait(); }
@@ -218,9 +222,9 @@ TEST_CASE("--once waits for what a bridge that was killed had taken") {
 TEST_CASE("the password of a broker that does not answer is not in the log") {
   const TempDir folder;
   const std::string log = folder / "log";
-  const Program bridge{
-      {"sh", "-c", "exec \"$0\" --nats nats://ada:hush@127.0.0.1:1 2>\"$1\"", USHER_NATS, log},
-      {"USHER_TOKEN=any"}};
+  const Program bridge{{"sh", "-c", "exec \"$0\" --nats nats://ada:hush@127.0.0.1:1 2>\"$1\"",
+                        usher::testing::built::nats_bridge, log},
+                       {"USHER_TOKEN=any"}};
   std::string said;
   CHECK(eventually([&] {
     std::ifstream in{log};
@@ -279,3 +283,5 @@ TEST_CASE("the audit sees what the stream lacks, and what never happened") {
   remove(2);
   CHECK(town.run("audit") == 1);
 }
+
+}  // namespace nats_test

@@ -11,6 +11,8 @@
 #include "tests/integration/support/shop.hpp"
 #include "tests/support/long_run.hpp"
 
+namespace own_writes_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -212,3 +214,5 @@ TEST_CASE("a service that does not wait gets what another node has just acknowle
   }
   missed.check();
 }
+
+}  // namespace own_writes_test

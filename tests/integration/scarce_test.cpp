@@ -14,6 +14,8 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/remove_running.hpp"
 
+namespace scarce_test {
+
 using namespace usher::integration;
 using usher::testing::eventually;
 namespace fs = std::filesystem;
@@ -221,3 +223,5 @@ TEST_CASE(
           [&] { return buyer.get("/api/orders/" + order).json().at("status") == "cancelled"; }));
   }
 }
+
+}  // namespace scarce_test

@@ -15,6 +15,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace security_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -317,3 +319,5 @@ TEST_CASE("a page of a further origin can read also what no route has answered")
   check(431, "GET", "/api/tickets", std::string(40'000, 'x'));
   check(413, "POST", "/api/tickets", "x", std::string(300'000, 'x'));
 }
+
+}  // namespace security_test

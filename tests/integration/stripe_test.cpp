@@ -15,6 +15,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace stripe_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -474,3 +476,5 @@ TEST_CASE("given a payment that nobody can settle, then the operator does, and i
   CHECK(history.find("\"verdict\":\"captured\"") != std::string::npos);
   CHECK(history.find("seen in the books") == std::string::npos);  // not the buyer's
 }
+
+}  // namespace stripe_test

@@ -8,6 +8,8 @@
 #include "tests/integration/support/server_process.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace text_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -136,3 +138,5 @@ TEST_CASE("the course profile takes every title that is not empty, as it is") {
     CHECK(made.json().at("title") == title);
   }
 }
+
+}  // namespace text_test

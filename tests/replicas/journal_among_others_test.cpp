@@ -15,6 +15,7 @@
 #include "consensus/consensus_core.hpp"
 #include "consensus/factory.hpp"
 #include "tests/runtime/counters.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace journal_among_others_test {
 
@@ -38,8 +39,8 @@ TEST_CASE("given readers who are busy, then a piece of a copy is given when they
   past.begin(7, 0);
   other.witnesses.begin(past);
   Bench bench;
-  std::shared_ptr core =
-      *consensus::make_core(consensus::CoreKind::cluster, {}, USHER_RAFT_LIBRARY);
+  std::shared_ptr core = *consensus::make_core(consensus::CoreKind::cluster, {},
+                                               usher::testing::built::raft_for_simulations);
   Runtime runtime{bench.turns.clock(), bench.options,   *bench.journal,
                   bench.gauges,        std::move(core), {.self = 1, .nodes = 3, .peers = &other}};
   REQUIRE(runtime.replicator->begin_start({}, 1, {.cluster = 5}).has_value());
@@ -81,8 +82,8 @@ TEST_CASE("given a sync without proposals hangs, then what waits behind it is la
     bool send(NodeNumber, FrameKind, std::string) override { return false; }
   } nobody;
   Bench bench;
-  std::shared_ptr core =
-      *consensus::make_core(consensus::CoreKind::cluster, {}, USHER_RAFT_LIBRARY);
+  std::shared_ptr core = *consensus::make_core(consensus::CoreKind::cluster, {},
+                                               usher::testing::built::raft_for_simulations);
   Runtime runtime{bench.turns.clock(), bench.options,   *bench.journal,
                   bench.gauges,        std::move(core), {.self = 1, .nodes = 1, .peers = &nobody}};
   REQUIRE(runtime.replicator->begin_start({}, 1, {.cluster = 5}).has_value());

@@ -10,6 +10,7 @@
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/right_members.hpp"
 
 namespace usher::replicas {
@@ -74,7 +75,7 @@ Replicas::~Replicas() = default;
 std::string Replicas::run() {
   invariant_listener = [](const char* what, const char*, int) { throw std::runtime_error{what}; };
   try {
-    consensus::run_within_raft(USHER_RAFT_LIBRARY, [this] {
+    consensus::run_within_raft(usher::testing::built::raft_for_simulations, [this] {
       for (auto& node : nodes_) start(*node);
       const std::size_t steps = has_changes() ? 2 * plan_.steps : plan_.steps;
       for (; step_ < steps && wrong_.empty(); ++step_) step();
@@ -119,7 +120,8 @@ void Replicas::start(Node& node) {
   config.seed = plan_.seed * 1'000 + node.number * 100 + node.lives++;
   config.message_entries = 4;
   config.on_failure = [](std::string_view why) { throw std::runtime_error{std::string{why}}; };
-  auto core = consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY);
+  auto core = consensus::make_core(consensus::CoreKind::cluster, config,
+                                   usher::testing::built::raft_for_simulations);
   if (!core) return fail(core.error());
   ReplicaOptions options;
   options.self = node.number;

@@ -18,6 +18,7 @@
 #include "persistence/journal/copied_parts.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/counting_store.hpp"
 
 namespace usher::scenes {
@@ -161,7 +162,8 @@ class Scene {
     if (is_restored_ && number <= first_nodes) REQUIRE(begin_after_restore(*node.journal));
     consensus::CoreConfig config = config_;
     config.seed = number;
-    auto core = *consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY);
+    auto core = *consensus::make_core(consensus::CoreKind::cluster, config,
+                                      usher::testing::built::raft_for_simulations);
     ReplicaOptions options;
     options.self = number;
     options.nodes = first_nodes;

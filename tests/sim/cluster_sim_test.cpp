@@ -7,6 +7,8 @@
 #include "tests/sim/mutations.hpp"
 #include "tests/support/long_run.hpp"
 
+namespace cluster_sim_test {
+
 using namespace usher::sim;
 
 namespace {
@@ -99,3 +101,5 @@ TEST_CASE("what never ends is noticed, and so is a backup of two moments" * only
     CHECK(report.failure.has_value());
   }
 }
+
+}  // namespace cluster_sim_test

@@ -23,6 +23,7 @@
 #include "tests/sim/standings.hpp"
 #include "tests/sim/taps.hpp"
 #include "tests/sim/weather.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/right_members.hpp"
 
 namespace usher::sim {
@@ -30,6 +31,7 @@ namespace {
 
 constexpr DurationMs core_tick_ms = 50;
 constexpr ClusterId first_cluster = 77;
+const char* const raft_library = testing::built::raft_for_simulations;
 
 class ClusterSimulation {
  public:
@@ -110,7 +112,7 @@ class ClusterSimulation {
     truth_.observe(member);
     consensus::CoreConfig config;
     config.seed = plan_.seed * 10'000 + member.number * 1'000 + member.lives;
-    auto core = consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY);
+    auto core = consensus::make_core(consensus::CoreKind::cluster, config, raft_library);
     if (!core) return findings_.report("setup", core.error());
     member.node = std::make_unique<Node>(
         member.world.actors(),
@@ -791,7 +793,7 @@ class ClusterSimulation {
 
 Outcome simulate_cluster(const Plan& plan) {
   Outcome outcome;
-  consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] { outcome = ClusterSimulation{plan}.run(); });
+  consensus::run_within_raft(raft_library, [&] { outcome = ClusterSimulation{plan}.run(); });
   return outcome;
 }
 

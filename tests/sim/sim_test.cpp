@@ -8,6 +8,8 @@
 #include "tests/sim/mutations.hpp"
 #include "tests/support/long_run.hpp"
 
+namespace sim_test {
+
 using namespace usher;
 using namespace usher::sim;
 
@@ -110,3 +112,5 @@ TEST_CASE("every mutation is caught") {
   }
   MESSAGE(table.str());
 }
+
+}  // namespace sim_test

@@ -151,7 +151,8 @@ inline std::vector<Include> includes_of(const File& file) {
   std::vector<Include> found;
   const auto lines = file.lines();
   for (std::size_t i = 0; i < lines.size(); ++i)
-    if (std::smatch match; std::regex_match(lines[i], match, include))
+    if (std::smatch match;
+        lines[i].find('#') != std::string::npos && std::regex_match(lines[i], match, include))
       found.push_back({i, match[2], match[1] == "\""});
   return found;
 }
@@ -359,7 +360,8 @@ inline Offences silent_sleeps(const File& file) {
   Offences offences;
   const auto lines = file.lines();
   for (std::size_t i = 0; i < lines.size(); ++i)
-    if (std::regex_search(lines[i], sleeps) && lines[i].find("// ") == std::string::npos)
+    if (lines[i].find("sleep") != std::string::npos && std::regex_search(lines[i], sleeps) &&
+        lines[i].find("// ") == std::string::npos)
       offences.push_back(
           at(file, i, "waits by sleeping: eventually(), or say what takes the time"));
   return offences;
@@ -461,6 +463,7 @@ inline Offences comments_that_lead_nowhere(const File& file, const std::filesyst
     const auto comment = lines[i].find("// ");
     if (comment == std::string::npos) continue;
     const std::string words = lines[i].substr(comment);
+    if (words.find('/', 2) == std::string::npos) continue;  // much quicker than the search
     for (std::sregex_iterator it{words.begin(), words.end(), path}, end; it != end; ++it) {
       const std::string target = (*it)[1];
       if (!std::filesystem::exists(root / target) &&

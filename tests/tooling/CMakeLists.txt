@@ -2,24 +2,20 @@
 if(USHER_ASAN)
   add_executable(tooling_sanitizer_fixture sanitizer_fixture.cpp)
   target_link_libraries(tooling_sanitizer_fixture PRIVATE usher_flags Threads::Threads)
+  usher_optimise(-Og tooling_sanitizer_fixture)
   usher_add_test(tooling_sanitizers ${CMAKE_CURRENT_SOURCE_DIR}/sanitizer_test.sh TIMEOUT 30
                  ARGS $<TARGET_FILE:tooling_sanitizer_fixture>)
 endif()
 
-find_package(Python3 COMPONENTS Interpreter)
-if(NOT Python3_FOUND OR USHER_ASAN OR USHER_TSAN)
+if(USHER_ASAN OR USHER_TSAN)
   return()
 endif()
 
-add_executable(tooling_skip_fixture skip_fixture.cpp $<TARGET_OBJECTS:usher_test_main>)
-target_link_libraries(tooling_skip_fixture PRIVATE dep_doctest)
+usher_test_program(tooling_skip_fixture SOURCES skip_fixture.cpp)
 
 # tooling_test(NAME SCRIPT CLASS TIMEOUT): one unittest class.
 function(tooling_test name script class timeout)
-  usher_add_test(tooling_${name} ${Python3_EXECUTABLE} TIMEOUT ${timeout}
-                 ARGS -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${class})
-  set_tests_properties(tooling_${name} PROPERTIES ENVIRONMENT
-    "USHER_BUILD=${CMAKE_BINARY_DIR};USHER_GO=${USHER_GO};CXX=${CMAKE_CXX_COMPILER}")
+  usher_python_test(tooling_${name} ${script} TIMEOUT ${timeout} ARGS ${class})
 endfunction()
 
 add_custom_target(tooling DEPENDS usher)  # for ./dev test tooling

@@ -18,6 +18,7 @@
 
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace usher::blog_test {
 
@@ -33,7 +34,7 @@ class BlogProcess {
  public:
   // `usher-blog ARGUMENTS...`, its standard error to be read.
   explicit BlogProcess(Arguments arguments) {
-    arguments.insert(arguments.begin(), USHER_BLOG_BIN);
+    arguments.insert(arguments.begin(), usher::testing::built::server("usher-blog"));
     std::vector<char*> argv;
     for (auto& argument : arguments) argv.push_back(argument.data());
     argv.push_back(nullptr);
@@ -44,7 +45,7 @@ class BlogProcess {
     if (pid_ == 0) {
       prctl(PR_SET_PDEATHSIG, SIGKILL);
       dup2(ends[1], STDERR_FILENO);
-      execv(USHER_BLOG_BIN, argv.data());
+      execv(argv.front(), argv.data());
       _exit(127);
     }
     ::close(ends[1]);

@@ -3,7 +3,7 @@
 // and gives one back.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::aba {
 namespace {
 
 constexpr std::size_t none = 3;
@@ -63,4 +63,4 @@ const RaceRegistration registration{
     {"aba", "a seat that is sold is not on the list of free ones", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::aba

@@ -1,7 +1,7 @@
 // Two buyers want the same two tickets, in different order, and both or none.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::deadlock {
 namespace {
 
 struct Ticket {
@@ -28,4 +28,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"deadlock", "who wants two tickets gets an answer", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::deadlock

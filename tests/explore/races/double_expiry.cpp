@@ -2,7 +2,7 @@
 // timer that was set before. Meanwhile somebody waits for the ticket.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::double_expiry {
 namespace {
 
 struct Ticket {
@@ -35,4 +35,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"double_expiry", "who pays holds the ticket", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::double_expiry

@@ -1,7 +1,7 @@
 // A refund is due. Two workers have it on their lists: one of them was thought dead.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::double_refund {
 namespace {
 
 struct Payment {
@@ -35,4 +35,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"double_refund", "money is given back once", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::double_refund

@@ -1,7 +1,7 @@
 // Two sellers raise the price of one ticket by 10 each. One of them has the form open already.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::lost_update {
 namespace {
 
 struct Ticket {
@@ -30,4 +30,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"lost_update", "two raises of 10 make 20", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::lost_update

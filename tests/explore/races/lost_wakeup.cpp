@@ -1,7 +1,7 @@
 // A buyer waits for a ticket that somebody may give back.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::lost_wakeup {
 namespace {
 
 struct Ticket {
@@ -33,4 +33,4 @@ const RaceRegistration registration{
     {"lost_wakeup", "who waits for a ticket that is free is woken", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::lost_wakeup

@@ -2,7 +2,7 @@
 // the backup has the lock that the buyer needs.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::priority_inversion {
 namespace {
 
 constexpr int pages = 6;
@@ -50,4 +50,4 @@ const RaceRegistration registration{
     {"priority_inversion", "an urgent buyer does not wait for a report", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::priority_inversion

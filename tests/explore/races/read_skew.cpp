@@ -2,7 +2,7 @@
 // block to the left: in one turn, so nothing is torn.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::read_skew {
 namespace {
 
 struct Block {
@@ -36,4 +36,4 @@ const RaceRegistration registration{
     {"read_skew", "ten places are ten places, wherever they are", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::read_skew

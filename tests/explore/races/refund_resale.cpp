@@ -2,7 +2,7 @@
 // Each side checks for the other, and each of the two records changes atomically.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::refund_resale {
 namespace {
 
 struct Order {
@@ -54,4 +54,4 @@ const RaceRegistration registration{
     {"refund_resale", "a ticket is refunded or resold, never both", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::refund_resale

@@ -2,7 +2,7 @@
 // by somebody who saw that it "only adds a number".
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::skipped_lock {
 namespace {
 
 struct Ticket {
@@ -41,4 +41,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"skipped_lock", "what is added is not lost", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::skipped_lock

@@ -2,7 +2,7 @@
 // writes: by a garbage collector, a full disk, a virtual machine that moves.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::stale_lease {
 namespace {
 
 constexpr int lease_seconds = 8;
@@ -52,4 +52,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"stale_lease", "a ticket is sold once", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::stale_lease

@@ -1,7 +1,7 @@
 // The seller changes a price from 100 USD to 90 EUR. Amount and currency are two fields.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::torn_read {
 namespace {
 
 struct Price {
@@ -35,4 +35,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"torn_read", "a price is one that the seller has set", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::torn_read

@@ -2,7 +2,7 @@
 // writes what the other one has written.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::write_skew {
 namespace {
 
 struct Tickets {
@@ -31,4 +31,4 @@ void set(Stage& stage) {
 const RaceRegistration registration{{"write_skew", "a buyer has one live order", set}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::write_skew

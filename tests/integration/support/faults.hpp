@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace usher::integration {
 
@@ -61,7 +62,7 @@ class Faults {
 
   [[nodiscard]] Environment environment() const {
     auto all = test_secrets();
-    all.emplace_back("LD_PRELOAD", USHER_FAULTY_IO);
+    all.emplace_back("LD_PRELOAD", usher::testing::built::faulty_io);
     all.emplace_back("USHER_TEST_FAULTS", control_.string());
     // The sanitizer's own library need not be the first one: ours calls the kernel only. And
     // RocksDB frees not everything when its disk fails, just before the node ends.

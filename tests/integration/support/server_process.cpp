@@ -16,6 +16,7 @@
 #include <thread>
 
 #include "tests/integration/support/client.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 #include "tests/support/source_folder.hpp"
@@ -118,7 +119,7 @@ int read_port(int out) {
 
 }  // namespace
 
-std::string usher_program() { return USHER_BIN; }
+std::string usher_program() { return usher::testing::built::server("usher"); }
 
 TempDir::TempDir() {
   auto name = (std::filesystem::temp_directory_path() / "usher-test-XXXXXX").string();

@@ -9,6 +9,8 @@
 #include "tests/sim/mutations.hpp"
 #include "tests/support/long_run.hpp"
 
+namespace http_sim_test {
+
 using namespace usher;
 using namespace usher::sim;
 
@@ -102,3 +104,5 @@ TEST_CASE("over HTTP every mutation is caught") {
     try_one(name_of(mutation), {.actor_mutation = static_cast<int>(mutation)});
   MESSAGE(table.str());
 }
+
+}  // namespace http_sim_test

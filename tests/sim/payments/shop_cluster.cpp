@@ -5,6 +5,7 @@
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/disk_checks.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace usher::sim {
 
@@ -50,8 +51,9 @@ void ShopCluster::start(Member& member) {
   if (!is_alone) {
     consensus::CoreConfig config;
     config.seed = dice.bits();
-    parts.core =
-        consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY).value();
+    parts.core = consensus::make_core(consensus::CoreKind::cluster, config,
+                                      usher::testing::built::raft_for_simulations)
+                     .value();
     parts.cluster = {member.number, static_cast<NodeNumber>(members.size()), &member.peers};
   }
   member.node = std::make_unique<Node>(member.world.actors(), std::move(parts));

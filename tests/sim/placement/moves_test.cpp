@@ -7,6 +7,7 @@
 
 #include "consensus/factory.hpp"
 #include "tests/sim/placement/moving_cluster.hpp"
+#include "tests/support/built_files.hpp"
 #include "tests/support/long_run.hpp"
 
 namespace moves_test {
@@ -21,7 +22,7 @@ ReplicaSet only(NodeNumber node) { return ReplicaSet{}.set(node); }
 sim::Finding play(Seed seed, NodeNumber founders, const Scenario& scenario,
                   MoveMutant mutant = MoveMutant::none) {
   sim::Finding found;
-  consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] {
+  consensus::run_within_raft(usher::testing::built::raft_for_simulations, [&] {
     MovingCluster cluster{seed, founders, mutant};
     scenario(cluster);
     cluster.finish();

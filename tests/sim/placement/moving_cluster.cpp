@@ -11,6 +11,7 @@
 #include "consensus/factory.hpp"
 #include "tests/sim/disk_checks.hpp"
 #include "tests/sim/standings.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace usher::sim {
 
@@ -86,8 +87,9 @@ void MovingCluster::start(Member& member) {
                   .id_seed = dice.bits(),
                   .on_committed = {},
                   .log = {}};
-  parts.core =
-      consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY).value();
+  parts.core = consensus::make_core(consensus::CoreKind::cluster, config,
+                                    usher::testing::built::raft_for_simulations)
+                   .value();
   parts.cluster = {member.number, founders_, &member.peers};
   member.node = std::make_unique<Node>(member.world.actors(), std::move(parts));
   member.listener = member.node->listener();

@@ -14,10 +14,7 @@ add_custom_command(
 set_source_files_properties(${seeded_rules} PROPERTIES COMPILE_OPTIONS -w)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-add_executable(shop_sim_tests ${sources} ${seeded_rules} $<TARGET_OBJECTS:usher_test_main>)
-target_link_libraries(shop_sim_tests PRIVATE usher_moving_cluster dep_doctest)
-if(NOT USHER_ASAN)
-  target_compile_options(shop_sim_tests PRIVATE $<$<CONFIG:Release>:-Og>)
-endif()
-usher_unity(shop_sim_tests AT_A_TIME 40 APART ${seeded_rules} shop_sim_test.cpp)
-in_the_background(shop_sim)
+usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} LINK usher_simulation
+                   APART ${seeded_rules} shop_sim_test.cpp)
+usher_optimise(-Og shop_sim_tests)
+usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000)

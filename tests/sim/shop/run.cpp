@@ -5,6 +5,7 @@
 #include "consensus/factory.hpp"
 #include "tests/sim/shop/judge.hpp"
 #include "tests/sim/shop/people.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace usher::sim::shop {
 namespace {
@@ -288,7 +289,8 @@ Outcome play_seed(Seed seed) {
 
 Outcome run_shop(Seed seed) {
   Outcome outcome;
-  consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] { outcome = play_seed(seed); });
+  consensus::run_within_raft(usher::testing::built::raft_for_simulations,
+                             [&] { outcome = play_seed(seed); });
   return outcome;
 }
 

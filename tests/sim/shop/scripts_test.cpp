@@ -3,6 +3,7 @@
 
 #include "consensus/factory.hpp"
 #include "tests/sim/shop/people.hpp"
+#include "tests/support/built_files.hpp"
 
 namespace shop_scripts_test {
 
@@ -28,7 +29,7 @@ Story buy_the_listing(Shop& shop) {
 TEST_CASE("a reversal without an answer is looked up, even if its debt has gone meanwhile") {
   Cents share = 0;
   std::vector<Cents> received;
-  consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] {
+  consensus::run_within_raft(usher::testing::built::raft_for_simulations, [&] {
     Shop shop{1};
     shop.client.run_what_is_due();
     play(shop, sign_everybody_up(shop));

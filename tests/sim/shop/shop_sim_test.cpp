@@ -50,6 +50,8 @@ const std::vector<std::string> counted_cases{
     "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
     "released early"};
 
+constexpr Seed kept_seeds = 8;  // several cases read their outcomes
+
 const Outcome& outcome_of(Seed seed) {
   static std::map<Seed, Outcome> played;
   if (!played.contains(seed)) played.emplace(seed, run_shop(seed));
@@ -109,7 +111,7 @@ bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& 
   const auto change_show = [&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
   };
-  for (Seed seed = 1; seed <= 8; ++seed)
+  for (Seed seed = 1; seed <= kept_seeds; ++seed)
     if (mentions(verify_with<Order>(change_show, outcome_of(seed)), fault)) return true;
   return false;
 }
@@ -126,7 +128,7 @@ TEST_CASE("every party has its money to the cent, and every ticket is with its h
   if (const char* bug = std::getenv("USHER_SHOP_BUG")) seeded_bug = bug;
   std::map<std::string, int> counts;
   for (Seed seed = first; seed <= last; ++seed) {
-    const Outcome outcome = seed == 1 ? outcome_of(1) : run_shop(seed);
+    const Outcome outcome = seed <= kept_seeds ? outcome_of(seed) : run_shop(seed);
     const sim::Finding& found = outcome.finding;
     CHECK_MESSAGE(found.check.empty(),
                   "seed " << seed << ": " << found.check << ": " << found.what);

@@ -2,7 +2,7 @@
 // counted, and who takes a seat compares the count.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::aba {
 namespace {
 
 constexpr std::size_t none = 3;
@@ -67,4 +67,4 @@ const RaceRegistration registration{
     {"aba", "a seat that is sold is not on the list of free ones", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::aba

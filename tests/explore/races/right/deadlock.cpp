@@ -1,7 +1,7 @@
 // Everybody locks in one order, whatever he has asked for first.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::deadlock {
 namespace {
 
 struct Ticket {
@@ -29,4 +29,4 @@ const RaceRegistration registration{
     {"deadlock", "who wants two tickets gets an answer", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::deadlock

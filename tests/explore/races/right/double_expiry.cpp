@@ -1,7 +1,7 @@
 // What is released is an order's hold, not the ticket: done twice, it does nothing the second time.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::double_expiry {
 namespace {
 
 struct Ticket {
@@ -35,4 +35,4 @@ const RaceRegistration registration{
     {"double_expiry", "who pays holds the ticket", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::double_expiry

@@ -2,7 +2,7 @@
 // key says that it is the same refund.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::double_refund {
 namespace {
 
 struct Payment {
@@ -38,4 +38,4 @@ const RaceRegistration registration{
     {"double_refund", "money is given back once", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::double_refund

@@ -2,7 +2,7 @@
 // reads again.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::lost_update {
 namespace {
 
 struct Ticket {
@@ -37,4 +37,4 @@ const RaceRegistration registration{
     {"lost_update", "two raises of 10 make 20", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::lost_update

@@ -2,7 +2,7 @@
 // what a mailbox does by itself: a message that comes before somebody waits for it is still there.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::lost_wakeup {
 namespace {
 
 struct Ticket {
@@ -33,4 +33,4 @@ const RaceRegistration registration{
     {"lost_wakeup", "who waits for a ticket that is free is woken", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::lost_wakeup

@@ -2,7 +2,7 @@
 // lab has another answer: hold no lock while somebody else can have the core.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::priority_inversion {
 namespace {
 
 constexpr int pages = 6;
@@ -50,4 +50,4 @@ const RaceRegistration registration{
     {"priority_inversion", "an urgent buyer does not wait for a report", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::priority_inversion

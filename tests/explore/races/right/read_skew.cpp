@@ -2,7 +2,7 @@
 // A snapshot of the store gives the same without a second look.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::read_skew {
 namespace {
 
 struct Block {
@@ -41,4 +41,4 @@ const RaceRegistration registration{
     {"read_skew", "ten places are ten places, wherever they are", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::read_skew

@@ -2,7 +2,7 @@
 // written, and the resale waits for that lock. No lock is held while the gateway is called.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::refund_resale {
 namespace {
 
 struct Order {
@@ -63,4 +63,4 @@ const RaceRegistration registration{
     {"refund_resale", "a ticket is refunded or resold, never both", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::refund_resale

@@ -1,7 +1,7 @@
 // A lock holds only for those who take it: the import does, too.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::skipped_lock {
 namespace {
 
 struct Ticket {
@@ -45,4 +45,4 @@ const RaceRegistration registration{
     {"skipped_lock", "what is added is not lost", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::skipped_lock

@@ -2,7 +2,7 @@
 // each write carries its leader's epoch (the journal does so, persistence/journal.hpp).
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::stale_lease {
 namespace {
 
 constexpr int lease_seconds = 8;
@@ -54,4 +54,4 @@ const RaceRegistration registration{
     {"stale_lease", "a ticket is sold once", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::stale_lease

@@ -2,7 +2,7 @@
 // to a constant, as the states of tickets are.
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::torn_read {
 namespace {
 
 struct Price {
@@ -32,4 +32,4 @@ const RaceRegistration registration{
     {"torn_read", "a price is one that the seller has set", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::torn_read

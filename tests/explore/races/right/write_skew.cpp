@@ -2,7 +2,7 @@
 // door of his slot counts his live orders (actors/market/listings/live_reservations.hpp).
 #include "tests/explore/stage.hpp"
 
-namespace usher::explore {
+namespace usher::explore::workbook::right::write_skew {
 namespace {
 
 struct Tickets {
@@ -32,4 +32,4 @@ const RaceRegistration registration{
     {"write_skew", "a buyer has one live order", set, /*is_right=*/true}};
 
 }  // namespace
-}  // namespace usher::explore
+}  // namespace usher::explore::workbook::right::write_skew
