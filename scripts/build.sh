@@ -3,23 +3,29 @@
 
 page=()  # the --web argument of a node
 
+configure() {  # PRESET
+  local log
+  log=$(cmake --preset "$1" 2>&1) && return 0
+  printf '%s\n' "$log" >&2
+  is_supported_system || say "${container_hint:?}"
+  return 1
+}
+
 build() {  # PRESET [cmake --build arguments]
+  configure "$1" && compile "$@"
+}
+
+compile() {  # PRESET [cmake --build arguments], once it is configured
   local preset=$1
   shift
   export CCACHE_BASEDIR=$PWD  # what another clone has compiled is there for this one
-  local log
-  log=$(cmake --preset "$preset" 2>&1) || {
-    printf '%s\n' "$log" >&2
-    is_supported_system || say "${container_hint:?}"
-    return 1
-  }
   # Huge pages make the compiler a few percent faster.
   GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" -j "${jobs:?}" "$@"
 }
 
 announce_build() {  # says how long to expect, unless the server is up to date
   local duration stale all
-  duration=$(grep -so 'about [0-9]* minutes on two cores' README.md) || return 0
+  duration=$(grep -soP -m 1 'build takes \K\d+ to \d+ minutes on two cores' README.md) || return 0
   if [ ! -x build/release/usher ]; then
     say "the first build takes $duration"
     return

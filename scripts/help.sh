@@ -25,10 +25,12 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     build the example application and serve http://127.0.0.1:4005 from ./data-blog
                     ARGS go to `usher-blog serve`. --nodes runs a cluster of N nodes on ports 4005
                     and up, with data in ./data-cluster/blog
-  test [ARGS]       build and run every kind of test, including the web page in Chromium
-                    ARGS go to ctest and leave out the web tests: -R domain, -j2, ...
+  check             check without building the product: formatting, layering, catalogues, links,
+                    the page's types, and lint of the changed files
+  test [ARGS]       build and test every feature and guarantee, including the web page in Chromium
+                    ARGS go to ctest: -R domain, -j2, --rerun-failed, ...
   test --long       the same with full seed and repeat counts, plus the tests labelled `long`
-  test --lint       the same as `test`, with `lint --quick` beside it, as CI runs it
+  test --lint       the same as `test`, after `lint --quick` and `docs`, as CI runs it
   test FOLDER       build and run only tests/FOLDER
   test --repeat N [NAME] [ARGS]
                     find flaky tests: run each built test case (or those matching NAME) N times,
@@ -40,6 +42,9 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     run the checks that `test` leaves out (needs root and takes hours), or only the
                     named steps: lint, tsan, fuzz, web, deploy, upgrade, long, asan, image. Steps and
                     tests that have passed on the same sources are not repeated
+  docs [--serve [PORT]]
+                    build the manual as a website in build/docs/site, and check its links;
+                    --serve also shows it at http://127.0.0.1:4173
   package           build a Debian package, including the web page, in build/package
   build [PRESET]    configure and build: dev (default), release, asan, fuzz, or tsan (the lab only)
   sim [ARGS]        run the deterministic simulation: --seeds 10000 --from 1, --list-mutations
@@ -62,10 +67,10 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   format            format all C++
   lint --quick      the CI's checks: formatting, shell scripts, and each language's linters on
                     files not in scripts/lint/baseline.txt
-  lint --core       formatting, shell scripts, and clang-tidy on the older storage and domain code
+  lint --core       formatting, and clang-tidy on the older storage and domain code
   lint --new [PATH...]
                     only the linters for files not in the baseline, optionally limited to PATHs
-  lint [FILE...]    check formatting and shell scripts, and run clang-tidy on FILEs; without FILEs,
+  lint [FILE...]    check formatting, and run clang-tidy on FILEs; without FILEs,
                     on every file, along with all other linters (half an hour)
   clean             remove what was built (never ./data)
 

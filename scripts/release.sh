@@ -13,14 +13,6 @@ test_release() {  # [STEP...]
   run_steps "${release_steps[*]}" "$@"
 }
 
-need_test_programs() {  # some tests are skipped without these
-  find_nginx >/dev/null
-  need_node
-  install_web
-  build_web
-  build_listener
-}
-
 step_lint() {
   lint --new
   lint --core
@@ -37,12 +29,16 @@ step_fuzz() {
   resume_ctest build/fuzz -j "${jobs:?}" -R '^fuzz_'
 }
 
-step_web() { USHER_TEST_LONG=1 e2e --reporter=dot; }
+step_web() {
+  need e2e
+  need_test_programs
+  build release --target web_tests
+  USHER_TEST_LONG=1 resume_ctest build/release -j "${jobs:?}" -R '^web_'
+}
 
 step_deploy() {
   need package deploy
   need_test_programs
-  need_kubernetes
   build release --target usher usher-nats
   resume_ctest build/release -R '^deploy_'
 }
@@ -64,16 +60,16 @@ build_last_release() {  # sets USHER_FORMER
 
 step_upgrade() {
   [ -n "${USHER_FORMER:-}" ] || build_last_release
-  build release --target usher integration_cluster
-  resume_ctest build/release -R "$upgrade_tests"
+  build release --target usher integration_tests
+  USHER_TEST_LONG=1 resume_ctest build/release -R "$upgrade_tests"
 }
 
 step_long() {
   need lint  # tests/tooling runs the linters
   need_test_programs
-  build release --target all benchmarks
+  build release --target all long_tests
   # Fewer at once than in the default run, because the long simulations keep the processors busy.
-  USHER_TEST_LONG=1 resume_ctest build/release -j $((jobs + 1)) -E "^deploy_|$upgrade_tests"
+  USHER_TEST_LONG=1 resume_ctest build/release -j $((jobs + 1)) -E "^deploy_|^web_|$upgrade_tests"
 }
 
 step_asan() {

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev test.
 
-selection=(--label-exclude '^long$')  # ctest arguments; --long clears them
+excluded_labels=long  # a regular expression
 
 # Every program of the asan preset writes its reports there (tests/support/sanitizer_hooks.cpp).
 readonly sanitizer_reports=build/asan/sanitizer-reports
@@ -22,20 +22,75 @@ test_deploy() {
   ctest --test-dir build/release --output-on-failure --no-tests=error -R '^deploy_' "$@"
 }
 
-# Only that folder's programs are built. A folder of several (consensus_raft_tests, integration_crash)
-# has them all under its name.
+# Builds the targets and runs the tests whose names begin with the folder's.
 test_folder() {  # FOLDER [ctest arguments]
   local folder=$1 targets
   shift
   [ -d "tests/$folder" ] || die "tests/$folder does not exist"
+  phase "set-up"
   need build test
-  cmake --preset release >/dev/null
+  [ "$folder" != web ] || { need e2e && need_node && build_web; }
+  configure release
   mapfile -t targets < <(cmake --build --preset release --target help |
-    grep -oE "^${folder}(_[a-z_]+)?: phony" | sed 's/: phony//' | grep -v _fuzz)
+    grep -oE "^${folder}(_[a-z_]+)?: phony" | sed 's/: phony//')
   [ ${#targets[@]} -gt 0 ] || die "tests/$folder has no test executable: use ./dev test -R $folder"
-  cmake --build --preset release -j "${jobs:?}" --target "${targets[@]}"
-  ctest --test-dir build/release --output-on-failure --no-tests=error "${selection[@]}" \
-    -R "^${folder}(_|$)" "$@"
+  phase build
+  compile release --target "${targets[@]}"
+  phase tests
+  run_tests release -R "^${folder}(_|$)" "$@"
+}
+
+# Most tests wait most of the time, so three run for each processor. A test that keeps a processor busy
+# counts as two of them (cmake/testing.cmake).
+run_tests() {  # PRESET [ctest arguments]
+  ctest --test-dir "build/$1" --output-on-failure --no-tests=error -j $((3 * ${jobs:?})) \
+    --label-exclude "^($excluded_labels)$" "${@:2}"
+}
+
+need_test_programs() {  # the tests that use these would be skipped or fail without them
+  need_seaweedfs
+  need_kubernetes
+  find_nginx >/dev/null || say "nginx is unavailable; its tests will be skipped"
+  need_node
+  build_web
+  build_listener
+}
+
+test_suite() {  # PRESET WITH_LINT [ctest arguments]
+  local preset=$1 with_lint=$2 targets=(all) failed=
+  shift 2
+  phase "set-up"
+  need build test e2e
+  need_cluster
+  need_nats
+  need_node
+  install_web
+  [ -z "$with_lint" ] || need_linters
+  configure "$preset"
+  begin_beside need_test_programs
+  if [ -n "$with_lint" ]; then
+    phase format
+    check_format
+  fi
+  if [ "$preset" = release ] && [ $# = 0 ]; then
+    check_sources
+    excluded_labels+='|check'
+  fi
+  if [ -n "$with_lint" ]; then
+    phase manual
+    docs
+    phase "lint of all new files"
+    run_quick_linters
+  fi
+  phase build
+  [ -z "${USHER_TEST_LONG:-}" ] || targets+=(long_tests)
+  compile "$preset" --target "${targets[@]}"
+  end_beside || die_of_beside "could not build the page or install the programs that the tests use"
+  phase tests
+  [ "$preset" != asan ] || rm -rf "$sanitizer_reports"
+  run_tests "$preset" "$@" || failed=1
+  [ "$preset" != asan ] || check_sanitizer_reports "$sanitizer_reports" || failed=1
+  [ -z "$failed" ]
 }
 
 test_all() {
@@ -46,7 +101,7 @@ test_all() {
   local argument others=() with_lint=''
   for argument; do
     if [ "$argument" = --long ]; then
-      selection=()
+      excluded_labels=none
       export USHER_TEST_LONG=1  # full seed and repeat counts: tests/support/long_run.hpp
     elif [ "$argument" = --lint ]; then
       with_lint=1
@@ -55,65 +110,11 @@ test_all() {
     fi
   done
   set -- "${others[@]}"
-  if [ "${1:-}" = --repeat ]; then
-    shift
-    exec tests/repeat/run "$@"
-  fi
-  if [ "${1:-}" = --deploy ]; then
-    shift
-    test_deploy "$@"
-    return
-  fi
-  if [[ -n ${1:-} && $1 != -* ]]; then
-    test_folder "$@"
-    return
-  fi
-  local preset=release web_failed='' in_chromium=
-  if [ "${1:-}" = --asan ]; then
-    preset=asan
-    shift
-    rm -rf "$sanitizer_reports"
-  fi
-  need build test
-  need_cluster
-  need_nats
-  need_seaweedfs
-  find_nginx >/dev/null || say "nginx is unavailable; its tests will be skipped"
-  local with_page=
-  if has_web && [ $preset = release ] && [ $# = 0 ]; then with_page=1; fi
-  if [ -n "$with_page" ]; then
-    say "running the web unit tests while building the servers"
-    begin_beside test_page
-    build "$preset" --target usher usher-blog
-    end_beside || web_failed=1
-    need_node || true  # some of ctest's want it, too
-    need_kubernetes
-  fi
-  if [ -n "$with_page" ] && [ -z "$web_failed" ]; then
-    say "running the Chromium tests in the background"
-    begin_beside test_page_in_chromium
-    in_chromium=1
-  fi
-  say "building ($preset)"
-  local targets=(all)
-  if [ -n "${USHER_TEST_LONG:-}" ] && [ $preset = release ]; then targets+=(benchmarks); fi
-  # Chromium must not wait for the build.
-  (renice -n 10 -p "$BASHPID" >/dev/null && build "$preset" --target "${targets[@]}")
-  [ -z "$in_chromium" ] || end_beside || web_failed=1
-  if [ -n "$with_lint" ] && [ -z "$web_failed" ]; then
-    need lint
-    # It runs in the time that the tests leave idle. test_page has linted all of web/ already.
-    begin_beside env USHER_WEB_IS_LINTED="$with_page" nice -n 19 ./dev lint --quick
-  fi
-  say "testing ($preset)"
-  # The summary of ctest stays last, unless the page has failed. Most tests wait most of the time, so
-  # there are two for each processor, and a simulation in the background. Those that need two processors
-  # say PROCESSORS 4.
-  local failed=
-  ctest --test-dir "build/$preset" --output-on-failure --no-tests=error -j $((2 * jobs + 1)) \
-    "${selection[@]}" "$@" || failed=1
-  [ $preset != asan ] || check_sanitizer_reports "$sanitizer_reports" || failed=1
-  [ -z "$web_failed" ] || die_of_beside "the web tests failed"
-  [ -z "$failed" ] || return 1
-  [ -z "$with_lint" ] || end_beside
+  case ${1:-} in
+    --repeat) exec tests/repeat/run "${@:2}" ;;
+    --deploy) test_deploy "${@:2}" ;;
+    --asan) test_suite asan "$with_lint" -j "${jobs:?}" "${@:2}" ;;
+    '' | -*) test_suite release "$with_lint" "$@" ;;
+    *) test_folder "$@" ;;
+  esac
 }

@@ -51,19 +51,8 @@ build_listener() {  # examples/listener, for its test
   } && npm run build)
 }
 
-test_web() {
-  install_web && (cd web && npm run typecheck && npm run lint && npm run test && npm run build)
-}
-
 e2e_web() {  # [vitest arguments]: against the release binary
-  (cd web && USHER_BIN=../build/release/usher npm run e2e -- "$@")
-}
-
-test_page() { need_node && test_web && build_listener; }
-
-test_page_in_chromium() {
-  [ -n "${USHER_TEST_LONG:-}" ] || export USHER_E2E_QUICK=1
-  need e2e && need_node && e2e_web --reporter=dot
+  (cd web && USHER_TEST_LONG=1 USHER_BIN=../build/release/usher npm run e2e -- "$@")
 }
 
 e2e() {

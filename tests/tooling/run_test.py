@@ -6,6 +6,7 @@ import urllib.request
 
 from sandbox import BUILD, SOURCE, Sandbox, main
 
+PROGRAM = os.environ.get("USHER_BIN", BUILD / "usher")
 SCRIPTS = "set -euo pipefail; source scripts/common.sh; source scripts/build.sh; need() { :; }\n"
 
 
@@ -26,14 +27,14 @@ class Run(Sandbox):
             add_executable(usher ${sources})""")
         self.write("main.cpp", "int main() {}")
         self.write("other.cpp", "")
-        self.assertRegex(self.build(), r"^== the first build takes about \d+ minutes on two cores")
+        self.assertRegex(self.build(), r"^== the first build takes \d+ to \d+ minutes on two cores")
         self.assertNotIn("minutes", self.build())
         self.write("other.cpp", "int changed;")
-        self.assertRegex(self.build(), r"^== compiling 1 of 2 units; .* about \d+ minutes")
+        self.assertRegex(self.build(), r"^== compiling 1 of 2 units; .* \d+ to \d+ minutes")
 
     def test_the_address_and_accounts_are_the_last_output_of_a_new_or_reopened_demo(self):
         (self.folder / "build/release").mkdir(parents=True)
-        (self.folder / "build/release/usher").symlink_to(BUILD / "usher")
+        (self.folder / "build/release/usher").symlink_to(PROGRAM)
         script = SCRIPTS + "called_from=.; build_shop() { :; }; run --demo --listen 127.0.0.1:0"
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         for _ in range(2):
