@@ -76,7 +76,7 @@ lint() {
   check_format
   case "${1:-}" in
     --quick)
-      run_quick_linters
+      run_quick_linters "${@:2}"
       return
       ;;
     --core)

@@ -65,7 +65,8 @@ def javascript_checks(files: list[Path]) -> Iterator[Check]:
     tools = Path("web/node_modules/.bin").absolute()
     eslint = partial(run, tools / "eslint", "--max-warnings=0", "--no-warn-ignored")
     if inside := [file for file in files if file.is_relative_to("web")]:
-        yield Check(inside, partial(eslint, *map(Path.absolute, inside), folder=Path("web")))
+        paths = [file.relative_to("web") for file in inside]
+        yield Check(inside, partial(eslint, *paths, folder=Path("web")))
     if outside := [file for file in files if not file.is_relative_to("web")]:
         yield Check(outside, partial(eslint, "--config=web/scripts/eslint.outside.mjs", *outside))
     if typed := [file for file in files if "ts" in file.suffix and not is_test(file)
@@ -81,7 +82,8 @@ def mypy(files: list[Path]) -> str:
     for file in files:
         folder = next(parent for parent in file.parents if not (parent / "__init__.py").exists())
         folders[folder].append(file.relative_to(folder))
-    return "".join(run("mypy", "--config-file", Path(".mypy.ini").absolute(), *inside, folder=folder)
+    settings = Path(".mypy.ini").absolute()
+    return "".join(run("mypy", "--config-file", settings, *inside, folder=folder)
                    for folder, inside in folders.items())
 
 
