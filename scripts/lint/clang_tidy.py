@@ -16,11 +16,19 @@ COMPILE_COMMANDS = Path("build/release/compile_commands.json")
 ENTRY_POINT = re.compile(r"\bint main\(")
 INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
 # These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
-# lists that the runtime has, and the runtime's tests define their own actors.
-SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters"}
+# lists that the runtime has, the runtime's tests define their own actors, and the front has local
+# names that the routes use too.
+SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters",
+            "http/front": "front"}
 # A tenth of the analyzer's usual depth takes a quarter of the time. The quick lint sets less.
 ANALYZER_NODES = os.environ.get("USHER_ANALYZER_NODES", "20000")
 ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_NODES}"]
+AWAIT_CHECK = ["--experimental-custom-checks", "--config-file=scripts/lint/awaits.yaml"]
+ONLY_AWAIT_CHECK = "--checks=-*,custom-*"
+
+
+def has_await(file: Path) -> bool:
+    return "co_await" in file.read_text()
 
 
 def units_of(files: list[Path]) -> list[list[Path]]:
@@ -59,7 +67,7 @@ def flags() -> list[str]:
     return ["-std=c++20", *found.values(), *ANALYZER_DEPTH]
 
 
-def run(files: list[Path]) -> str:
+def run(files: list[Path], *options: str) -> str:
     with tempfile.TemporaryDirectory(dir="build/lint") as folder:
         rules = Path(files[0].parts[0], ".clang-tidy")
         if rules.exists():
@@ -70,16 +78,16 @@ def run(files: list[Path]) -> str:
             f'#include "{file}"  // NOLINT(bugprone-suspicious-include)\n' for file in files))
         reported = "|".join(re.escape(str(file)) for file in files)
         done = subprocess.run(
-            [PROGRAM, "--quiet", f"--header-filter=/({reported})$", str(unit), "--", *flags()],
-            text=True, capture_output=True)
+            [PROGRAM, "--quiet", *AWAIT_CHECK, *options, f"--header-filter=/({reported})$",
+             str(unit), "--", *flags()], text=True, capture_output=True)
     if done.returncode == 0:
         return ""
     return done.stdout or f"clang-tidy exited with {done.returncode}\n{done.stderr}"
 
 
-def check(files: list[Path]) -> str:
+def check(files: list[Path], *options: str) -> str:
     """Returns the findings. Files whose local names collide are checked apart."""
-    findings = run(files)
+    findings = run(files, *options)
     errors = "\n".join(re.findall(r".*\[clang-diagnostic-error]", findings))
     if not errors or len(files) == 1:
         return findings
@@ -87,4 +95,5 @@ def check(files: list[Path]) -> str:
     apart = [file for file in files if f"/{file}:" in errors]
     if len(apart) in (0, len(files)):
         apart = files[:len(files) // 2]
-    return check(apart) + check([file for file in files if file not in apart])
+    others = [file for file in files if file not in apart]
+    return check(apart, *options) + check(others, *options)

@@ -34,9 +34,13 @@ def format_checks(files: list[Path]) -> Iterator[Check]:
         yield Check(batch, partial(run, "clang-format", "--dry-run", "-Werror", *batch))
 
 
-def cpp_checks(files: list[Path]) -> Iterator[Check]:
+def cpp_checks(files: list[Path], *options: str) -> Iterator[Check]:
     for unit in clang_tidy.units_of(files):
-        yield Check(unit, partial(clang_tidy.check, unit))
+        yield Check(unit, partial(clang_tidy.check, unit, *options))
+
+
+def await_checks(files: list[Path]) -> Iterator[Check]:
+    return cpp_checks(files, clang_tidy.ONLY_AWAIT_CHECK)
 
 
 def gofmt(program: Path, files: list[Path]) -> str:
@@ -97,5 +101,7 @@ def shell_checks(files: list[Path]) -> Iterator[Check]:
     yield Check(files, partial(run, "shellcheck", "--external-sources", *files))
 
 
-CHECKS = {"c++": cpp_checks, "go": go_checks, "javascript": javascript_checks,
-          "python": python_checks, "shell": shell_checks}
+# The checks start in this order. ESLint is one long process, so it must not come last.
+CHECKS: dict[str, Callable[[list[Path]], Iterator[Check]]] = {
+    "javascript": javascript_checks, "c++": cpp_checks, "awaits": await_checks, "go": go_checks,
+    "python": python_checks, "shell": shell_checks}

@@ -16,18 +16,19 @@ from new_files import baseline, language_of, new_among, paths_in
 PROGRAMS = {"c++": [clang_tidy.PROGRAM], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
 # The names of each language's configuration files. packages.txt and the lock files stand for the
 # versions of the other tools and of the libraries.
-SETTINGS = {"c++": [".clang-tidy"], "python": [".flake8", ".mypy.ini"],
+SETTINGS = {"c++": [".clang-tidy", "awaits.yaml"], "python": [".flake8", ".mypy.ini"],
             "javascript": ["tsconfig.json", "package-lock.json"]}
 # These are linted although they are in the baseline.
 ALWAYS_LINTED = ("web/", "dev", ".ci/", "deploy/debian/")
 
 
-def lint_keys(language: str, files: list[Path], sources: list[Path]) -> dict[Path, str]:
+def lint_keys(linter: str, files: list[Path], sources: list[Path]) -> dict[Path, str]:
     """A C++ file depends on what it includes, and any other on all files of its language."""
+    language = "c++" if linter == "awaits" else linter
     names = ["packages.txt", *SETTINGS.get(language, [])]
     settings = key_of([*Path("scripts/lint").glob("*.py"),
                        *(file for file in sources if file.name in names)],
-                      *map(version_of, PROGRAMS.get(language, [])))
+                      linter, *map(version_of, PROGRAMS.get(language, [])))
     if language == "c++":
         flags = " ".join(sorted(clang_tidy.flags())).replace(str(Path.cwd()), ".")
         return {file: key_of(clang_tidy.with_includes(file), str(file), settings, flags)
@@ -41,16 +42,21 @@ def format_keys(files: list[Path]) -> dict[Path, str]:
     return {file: key_of([file, Path(".clang-format")], version) for file in files}
 
 
-def by_language(files: list[Path]) -> Iterator[tuple[str, list[Path]]]:
-    for language in CHECKS:
-        if found := [file for file in files if language_of(file) == language]:
-            yield language, found
-
-
-def linted_among(sources: list[Path]) -> list[Path]:
+def linters_of(sources: list[Path]) -> dict[Path, str | None]:
+    """Each file's entry in CHECKS. Old C++ is checked only for awaits that GCC miscompiles."""
     new = set(new_among(sources, baseline()))
-    return [file for file in sources
-            if file in new or file.suffix == ".sh" or str(file).startswith(ALWAYS_LINTED)]
+
+    def linter_of(file: Path) -> str | None:
+        if file in new or file.suffix == ".sh" or str(file).startswith(ALWAYS_LINTED):
+            return language_of(file)
+        return "awaits" if language_of(file) == "c++" and clang_tidy.has_await(file) else None
+    return {file: linter_of(file) for file in sources}
+
+
+def grouped(files: list[Path], linters: dict[Path, str | None]) -> Iterator[tuple[str, list[Path]]]:
+    for linter in CHECKS:
+        if found := [file for file in files if linters[file] == linter]:
+            yield linter, found
 
 
 def failing_files(checks: list[Check], jobs: int) -> set[Path]:
@@ -77,14 +83,15 @@ def main() -> int:
         keys = format_keys([file for file in sorted(wanted) if file.suffix in (".cpp", ".hpp")])
     else:
         keys = {}
-        for language, files in by_language([one for one in linted_among(sources) if one in wanted]):
-            keys |= lint_keys(language, files, sources)
+        linters = linters_of(sources)
+        for linter, files in grouped([file for file in sources if file in wanted], linters):
+            keys |= lint_keys(linter, files, sources)
     passed = Passed()
     due = [file for file, key in keys.items() if key not in passed]
     print(f"checking {len(due)} files; {len(keys) - len(due)} have passed before", flush=True)
 
     checks = list(format_checks(due)) if arguments.format else [
-        check for language, files in by_language(due) for check in CHECKS[language](files)]
+        check for linter, files in grouped(due, linters) for check in CHECKS[linter](files)]
     times = {file: file.stat().st_mtime_ns for file in due}
     failing = failing_files(checks, arguments.jobs)
     for file in set(due) - failing:

@@ -1,5 +1,6 @@
 """The linters for new files, in a small source tree that has no git history."""
 import json
+import re
 import shutil
 
 from sandbox import GO, SOURCE, Sandbox, main
@@ -100,6 +101,18 @@ class Lint(Sandbox):
         self.assert_clean()
         self.write("base/d.cpp", "int two() { return unknown; }\n")
         self.assertIn("undeclared identifier", self.findings())
+
+    def test_awaits_that_gcc_miscompiles_are_reported_in_old_and_new_files(self):
+        text = (SOURCE / "tests/tooling/awaits.txt").read_text()
+        marked = [number for number, line in enumerate(text.splitlines(), 1)
+                  if line.endswith("// reported")]
+        self.write("base/old.hpp", text + "int OldName();\n")
+        self.write("tests/new_test.cpp", text)
+        findings = self.findings()
+        for name in ["old.hpp", "new_test.cpp"]:
+            reported = re.findall(rf"{name}:(\d+):.*\[custom-miscompiled-await", findings)
+            self.assertEqual(sorted(set(map(int, reported))), marked, name)
+        self.assertNotIn("OldName", findings)
 
     def test_go_is_formatted_and_vetted(self):
         if not (GO / "usr").exists():
