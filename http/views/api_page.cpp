@@ -204,8 +204,8 @@ class ApiPageWriter {
 
 }  // namespace
 
-ApiPage api_page(std::string_view openapi_yaml) {
-  const auto api = YAML::Load(std::string{openapi_yaml});
+ApiPage api_page(std::string_view description) {
+  const auto api = YAML::Load(std::string{description});
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
   SHA256(reinterpret_cast<const unsigned char*>(style.data()), style.size(), digest.data());
   const std::string hash = base64({reinterpret_cast<const char*>(digest.data()), digest.size()});

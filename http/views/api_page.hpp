@@ -14,6 +14,6 @@ struct ApiPage {
 
 // Throws YAML::Exception when the text is no OpenAPI description: it is built in, so a test finds
 // that.
-[[nodiscard]] ApiPage api_page(std::string_view openapi_yaml);
+[[nodiscard]] ApiPage api_page(std::string_view description);
 
 }  // namespace usher::http
