@@ -45,7 +45,7 @@ build_shop() {  # program and page
   build release --target usher
   if has_web; then
     { need_node && build_web; } >&2 ||
-      say "serving the API without the page: install Node ${node_versions:?}, and start again"
+      say "serving the API without the page, which could not be built: see the messages above"
   fi
 }
 

@@ -33,7 +33,8 @@ core_lint_files() {
 }
 
 check_format() {
-  source_files | python3 -B scripts/lint/run.py --format --jobs "${jobs:?}"
+  source_files | python3 -B scripts/lint/run.py --format --jobs "${jobs:?}" ||
+    die "some C++ is not formatted; ./dev format corrects it"
 }
 
 need_linters() {

@@ -30,10 +30,13 @@ need_node() {
   return 1
 }
 
-install_web() {  # node_modules as package-lock.json says
-  [ web/node_modules/.package-lock.json -nt web/package-lock.json ] && return 0
-  (cd web && npm ci --no-audit --no-fund)
-}
+install_node_modules() (  # FOLDER: as its package-lock.json says
+  cd "$1" || exit
+  exec 9<package-lock.json && flock 9  # guards node_modules against ./dev in another terminal
+  [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund
+)
+
+install_web() { install_node_modules web; }
 
 build_web() {  # skipped while nothing is newer than what was built
   local newer
@@ -46,9 +49,7 @@ build_web() {  # skipped while nothing is newer than what was built
 }
 
 build_listener() {  # examples/listener, for its test
-  (cd examples/listener && {
-    [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund
-  } && npm run build)
+  install_node_modules examples/listener && (cd examples/listener && npm run build)
 }
 
 e2e_web() {  # [vitest arguments]: against the release binary

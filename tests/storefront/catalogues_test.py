@@ -57,10 +57,13 @@ class Catalogues(unittest.TestCase):
         self.assertEqual({path.stem for path in CATALOGUES} | {"en"}, pages)
 
     def test_every_message_is_translated_with_its_arguments(self):
-        for messages in self.each("messages"):
-            self.assertEqual(set(messages), messages_in_source())
+        used = messages_in_source()
+        for path, messages in zip(CATALOGUES, self.each("messages")):
+            name = path.relative_to(ROOT)
+            self.assertFalse(used - set(messages), f"{name} has no translation of these messages")
+            self.assertFalse(set(messages) - used, f"{name} has these messages, which no mail uses")
             for english, translation in messages.items():
-                self.assertEqual(arguments(translation), arguments(english), english)
+                self.assertEqual(arguments(translation), arguments(english), f"{name}: {english}")
 
     def test_a_pattern_has_only_marks_of_one_letter_that_its_english_text_fills(self):
         for patterns in self.each("patterns"):
