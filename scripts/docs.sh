@@ -1,18 +1,14 @@
 # shellcheck shell=bash
 # ./dev docs: the manual as a website, built from the pages that `cmake --install` installs.
 
-install_docs() {
-  local tools=docs/.vitepress
-  [ $tools/node_modules/.package-lock.json -nt $tools/package-lock.json ] || (cd $tools && npm ci)
-}
-
 build_docs() {  # into build/docs/site
   command -v cmake >/dev/null || need build
-  need_node && install_docs && rm -rf build/docs &&
+  need_node && install_node_modules docs/.vitepress && rm -rf build/docs &&
     cmake -D "SOURCE=$PWD" -D "OUT=$PWD/build/docs/pages" -P cmake/manual.cmake &&
     ln -s ../../docs/.vitepress/node_modules build/docs/node_modules &&  # the pages import Vue
     build/docs/node_modules/.bin/vitepress build docs &&
-    python3 -B tests/docs/site_test.py
+    python3 -B tests/docs/site_test.py &&
+    node tests/docs/search_test.mjs
 }
 
 docs() {  # [--serve [PORT]]

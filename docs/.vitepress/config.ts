@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type DefaultTheme, defineConfig } from 'vitepress';
 import { linkToListings, writeListings } from './listings.js';
+import { searchOptions } from './search.js';
 
 const build = fileURLToPath(new URL('../../build/docs', import.meta.url));
 const pages = join(build, 'pages');
@@ -49,7 +50,7 @@ export default defineConfig({
     outline: [2, 3],
     search: {
       provider: 'local',
-      options: { detailedView: true, miniSearch: { searchOptions: { combineWith: 'AND' } } },
+      options: { detailedView: true, miniSearch: { searchOptions } },
     },
   },
 });
