@@ -35,7 +35,7 @@ std::string last_lines(const std::string& text, std::size_t count) {
 
 struct Found {
   test::Seed seed = 0;
-  Finding finding;
+  sim::Finding finding;
 };
 
 std::optional<Found> find(HttpPlan plan) {
