@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type DefaultTheme, defineConfig } from 'vitepress';
+import { type DefaultTheme, defineConfig, type MarkdownRenderer } from 'vitepress';
 import { linkToListings, writeListings } from './listings.js';
 import { searchOptions } from './search.js';
 
@@ -27,6 +27,12 @@ function slugify(heading: string): string {
   return heading.toLowerCase().replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-');
 }
 
+/** Lets a long setting or metric wrap, so that it does not push a table's last column out of sight. */
+function wrapLongNames({ renderer: { rules } }: MarkdownRenderer): void {
+  const render = rules.code_inline;
+  if (render) rules.code_inline = (...token) => render(...token).replace(/(?<=\w[._/])(?=\w)/g, '<wbr>');
+}
+
 writeListings(pages);
 
 export default defineConfig({
@@ -35,7 +41,11 @@ export default defineConfig({
   srcDir: pages,
   outDir: join(build, 'site'),
   cacheDir: join(build, 'cache'),
-  markdown: { anchor: { slugify }, attrs: { disable: true }, config: linkToListings },
+  markdown: {
+    anchor: { slugify },
+    attrs: { disable: true },
+    config: (markdown) => void markdown.use(linkToListings).use(wrapLongNames),
+  },
   // Pictures and downloads keep their paths instead of being bundled.
   vue: { template: { transformAssetUrls: false } },
   buildEnd: ({ outDir }) => cpSync(pages, outDir, { recursive: true }),
