@@ -6820,6 +6820,17 @@ components:
         price: {$ref: '#/components/schemas/Price'}
         version: {$ref: '#/components/schemas/Version'}
         id: {$ref: '#/components/schemas/Id'}
+    OrderedPlace:
+      type: object
+      required: [id, section, row, seat, price, status]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        section: {type: [string, 'null']}
+        row: {type: [string, 'null']}
+        seat: {type: [string, 'null']}
+        category: {type: string}
+        price: {type: number}
+        status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
     Order:
       type: object
       required: [userId, status, expiresAt, expiresInMs, ticket, version, id]
@@ -6845,17 +6856,7 @@ components:
         tickets:
           type: array
           description: Present for a show; `ticket` is the first. General admission has null labels.
-          items:
-            type: object
-            required: [id, section, row, seat, price, status]
-            properties:
-              id: {$ref: '#/components/schemas/Id'}
-              section: {type: [string, 'null']}
-              row: {type: [string, 'null']}
-              seat: {type: [string, 'null']}
-              category: {type: string}
-              price: {type: number}
-              status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+          items: {$ref: '#/components/schemas/OrderedPlace'}
         code: {type: string, description: The code that it used.}
         discount: {type: number, description: What the code took off. Absent if nothing.}
         bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}
@@ -7159,7 +7160,10 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         total: {type: number}
-        tickets: {$ref: '#/components/schemas/Order/properties/tickets'}
+        tickets:
+          type: array
+          description: Present for a show. General admission has null labels.
+          items: {$ref: '#/components/schemas/OrderedPlace'}
         code: {type: string, description: The code that it used.}
         discount: {type: number, description: What the code took off. Absent if nothing.}
         bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}

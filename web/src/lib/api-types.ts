@@ -4339,6 +4339,16 @@ export interface components {
             version: components["schemas"]["Version"];
             id: components["schemas"]["Id"];
         };
+        OrderedPlace: {
+            id: components["schemas"]["Id"];
+            section: string | null;
+            row: string | null;
+            seat: string | null;
+            category?: string;
+            price: number;
+            /** @enum {string} */
+            status: "unpaid" | "valid" | "void" | "relisted" | "resold";
+        };
         /**
          * @example {
          *       "userId": "65a1f0c2b3d4e5f60718293a",
@@ -4382,16 +4392,7 @@ export interface components {
             /** @description Present with `tickets`. */
             total?: number;
             /** @description Present for a show; `ticket` is the first. General admission has null labels. */
-            tickets?: {
-                id: components["schemas"]["Id"];
-                section: string | null;
-                row: string | null;
-                seat: string | null;
-                category?: string;
-                price: number;
-                /** @enum {string} */
-                status: "unpaid" | "valid" | "void" | "relisted" | "resold";
-            }[];
+            tickets?: components["schemas"]["OrderedPlace"][];
             /** @description The code that it used. */
             code?: string;
             /** @description What the code took off. Absent if nothing. */
@@ -4771,7 +4772,8 @@ export interface components {
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
             total?: number;
-            tickets?: components["schemas"]["Order"]["tickets"];
+            /** @description Present for a show. General admission has null labels. */
+            tickets?: components["schemas"]["OrderedPlace"][];
             /** @description The code that it used. */
             code?: string;
             /** @description What the code took off. Absent if nothing. */
