@@ -94,9 +94,11 @@ usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol ht
 # What the program of any application needs, between the runtime and the web's engine.
 usher_layer(usher_service FOLDERS service service/cluster service/process
             LINK usher_runtime usher_links usher_front dep_cli)
+# Runs during the build (cmake/api_description.cmake).
+usher_layer(usher_api_page FILES http/views/api_page*.cpp LINK usher_front dep_crypto dep_yaml)
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
-                 dep_yaml dep_cmark dep_zlib)
+                 dep_cmark dep_zlib)
 usher_layer(usher_commands FOLDERS cli cli/cluster server
             LINK usher_http usher_actors usher_links usher_config usher_log dep_cli dep_httplib dep_cctz
                  usher_mailer)
@@ -118,17 +120,13 @@ usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organis
             "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"
             "cold=/routes/events/(subscriptions|tokens)|/routes/shows/(productions|seat_marks)"
             "cold=/routes/sales/(reconciliation|refunds|seller_|settlements)"
-            "cold=/views/(api_page|invoices/|mail_view|organisation_view)"
+            "cold=/views/(invoices/|mail_view|organisation_view)"
             "shows=/shows/" "routes=/routes/" "views=.")
 usher_units(usher_commands "server=^server/" "cold=.")
 usher_optimise(-O1 usher_commands usher_service usher_mailer)
-usher_optimise(-Og usher_config)
+usher_optimise(-Og usher_config usher_api_page)
 include(cmake/catalogues.cmake)
-# The node serves its own description.
-file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
-configure_file(cmake/openapi_yaml.cpp.in ${PROJECT_BINARY_DIR}/openapi_yaml.cpp @ONLY)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml)
-target_sources(usher_http PRIVATE ${PROJECT_BINARY_DIR}/openapi_yaml.cpp)
+include(cmake/api_description.cmake)
 
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp)

@@ -1,7 +1,6 @@
 // What the API says about itself: /openapi.yaml for programs, /docs for people.
 #include "http/front/message.hpp"
 #include "http/routes/context.hpp"
-#include "http/views/api_page.hpp"
 #include "http/views/openapi_yaml.hpp"
 
 namespace usher::http {
@@ -17,11 +16,10 @@ asio::awaitable<Response> get_openapi(Context&, const Request&) {
 
 // GET /docs  ->  200
 asio::awaitable<Response> get_docs(Context&, const Request&) {
-  static const ApiPage page = api_page(openapi_yaml);  // made when somebody first asks
   Response response;
   response.header("Content-Type", "text/html; charset=utf-8");
-  response.header("Content-Security-Policy", page.content_security_policy);
-  response.body = page.html;
+  response.header("Content-Security-Policy", std::string{api_page_policy});
+  response.body = api_page_html;
   co_return response;
 }
 

@@ -12,8 +12,7 @@ struct ApiPage {
   std::string content_security_policy;  // lets in the one style that it holds, and nothing else
 };
 
-// Throws YAML::Exception when the text is no OpenAPI description: it is built in, so a test finds
-// that.
+// Throws YAML::Exception when the text is no OpenAPI description, which fails the build.
 [[nodiscard]] ApiPage api_page(std::string_view description);
 
 }  // namespace usher::http

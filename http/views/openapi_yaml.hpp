@@ -1,4 +1,4 @@
-// docs/openapi.yaml, built in (CMakeLists.txt writes it into a source file).
+// docs/openapi.yaml, built in (cmake/api_description.cmake writes it into source files).
 #pragma once
 
 #include <string_view>
@@ -6,5 +6,9 @@
 namespace usher::http {
 
 extern const std::string_view openapi_yaml;
+
+// The same as a page, and the page's Content-Security-Policy.
+extern const std::string_view api_page_html;
+extern const std::string_view api_page_policy;
 
 }  // namespace usher::http

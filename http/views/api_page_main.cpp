@@ -1,0 +1,23 @@
+// write_api_page FILE: renders the API's description, and writes the page as C++. Parsing the YAML
+// takes a fifth of a second, which is too long for a thread that serves requests.
+#include <fstream>
+#include <iostream>
+
+#include "http/views/api_page.hpp"
+#include "http/views/openapi_yaml.hpp"
+
+int main(int argc, char** argv) {
+  if (argc != 2) {
+    std::cerr << "usage: write_api_page FILE\n";
+    return 2;
+  }
+  const auto page = usher::http::api_page(usher::http::openapi_yaml);
+  std::ofstream out{argv[1]};
+  out << "#include \"http/views/openapi_yaml.hpp\"\n"
+      << "const std::string_view usher::http::api_page_html = R\"page(" << page.html << ")page\";\n"
+      << "const std::string_view usher::http::api_page_policy = R\"page("
+      << page.content_security_policy << ")page\";\n";
+  if (out.flush()) return 0;
+  std::cerr << "cannot write " << argv[1] << "\n";
+  return 1;
+}
