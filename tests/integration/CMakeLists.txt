@@ -1,9 +1,13 @@
 # The real binary, spoken to over HTTP: starts, kills, restarts. `ctest -R integration`.
 add_library(usher_integration_support STATIC support/client.cpp support/crowd.cpp
-            support/server_process.cpp linearizability.cpp)
-target_link_libraries(usher_integration_support PUBLIC usher_test_paths dep_httplib dep_json dep_crypto
-                      Threads::Threads)
-usher_one_unit(usher_integration_support APART linearizability.cpp)
+            support/server_process.cpp)
+target_link_libraries(usher_integration_support PUBLIC usher_linearizability usher_test_paths dep_httplib
+                      dep_json dep_crypto Threads::Threads)
+usher_one_unit(usher_integration_support)
+
+# Separate, because usher-histories has no doctest, which the other support code needs.
+add_library(usher_linearizability STATIC linearizability.cpp)
+target_link_libraries(usher_linearizability PUBLIC usher_flags)
 
 # Faults below the real binary: preloaded into it, so without the flags of what it is loaded into.
 add_library(usher_faulty_io SHARED support/faulty_io.cpp)
@@ -11,7 +15,7 @@ add_library(usher_other_clock SHARED support/other_clock.cpp)
 foreach(library IN ITEMS usher_faulty_io usher_other_clock)
   target_compile_options(${library} PRIVATE -Wall -Wextra -Wshadow -Wconversion)
 endforeach()
-usher_optimise(-O1 usher_integration_support usher_faulty_io usher_other_clock)
+usher_optimise(-O1 usher_integration_support usher_linearizability usher_faulty_io usher_other_clock)
 
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)
 if(NOT TARGET usher_raft)
