@@ -1,6 +1,6 @@
 # Chaos on real nodes in small: does it run, and does it find nothing? `./dev chaos` is the long one.
 add_executable(usher-histories check_histories.cpp)
-target_link_libraries(usher-histories PRIVATE usher_linearizability dep_json)
+target_link_libraries(usher-histories PRIVATE usher_linearizability)
 
 usher_python_test(cluster_judge judge_test.py TIMEOUT 60)
 usher_python_test(show_orders show_orders_test.py TIMEOUT 400 COST 60 ARGS --buffer)

@@ -7,7 +7,7 @@ usher_one_unit(usher_integration_support)
 
 # Separate, because usher-histories has no doctest, which the other support code needs.
 add_library(usher_linearizability STATIC linearizability.cpp)
-target_link_libraries(usher_linearizability PUBLIC usher_flags)
+target_link_libraries(usher_linearizability PUBLIC usher_flags dep_json)
 
 # Faults below the real binary: preloaded into it, so without the flags of what it is loaded into.
 add_library(usher_faulty_io SHARED support/faulty_io.cpp)
