@@ -52,14 +52,11 @@ build_listener() {  # examples/listener, for its test
   install_node_modules examples/listener && (cd examples/listener && npm run build)
 }
 
-e2e_web() {  # [vitest arguments]: against the release binary
-  (cd web && USHER_TEST_LONG=1 USHER_BIN=../build/release/usher npm run e2e -- "$@")
-}
-
-e2e() {
+e2e() {  # [vitest arguments]
   need build e2e
   build release --target usher usher-blog >&2
-  need_node && build_web && e2e_web "$@"
+  need_node && build_web && cd web &&
+    USHER_TEST_LONG=1 USHER_BIN=../build/release/usher npm run e2e -- "$@"
 }
 
 screenshots() {

@@ -42,7 +42,7 @@ def format_keys(files: list[Path]) -> dict[Path, str]:
     return {file: key_of([file, Path(".clang-format")], version) for file in files}
 
 
-def linters_of(sources: list[Path]) -> dict[Path, str | None]:
+def linters_of(files: list[Path], sources: list[Path]) -> dict[Path, str | None]:
     """Each file's entry in CHECKS. Old C++ is checked only for awaits that GCC miscompiles."""
     new = set(new_among(sources, baseline()))
 
@@ -50,7 +50,7 @@ def linters_of(sources: list[Path]) -> dict[Path, str | None]:
         if file in new or file.suffix == ".sh" or str(file).startswith(ALWAYS_LINTED):
             return language_of(file)
         return "awaits" if language_of(file) == "c++" and clang_tidy.has_await(file) else None
-    return {file: linter_of(file) for file in sources}
+    return {file: linter_of(file) for file in files}
 
 
 def grouped(files: list[Path], linters: dict[Path, str | None]) -> Iterator[tuple[str, list[Path]]]:
@@ -83,8 +83,8 @@ def main() -> int:
         keys = format_keys([file for file in sorted(wanted) if file.suffix in (".cpp", ".hpp")])
     else:
         keys = {}
-        linters = linters_of(sources)
-        for linter, files in grouped([file for file in sources if file in wanted], linters):
+        linters = linters_of([file for file in sources if file in wanted], sources)
+        for linter, files in grouped(list(linters), linters):
             keys |= lint_keys(linter, files, sources)
     passed = Passed()
     due = [file for file, key in keys.items() if key not in passed]
