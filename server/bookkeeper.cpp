@@ -60,24 +60,24 @@ struct Bookkeeper::Work {
 
   // Whether all that was missed below cluster version 13 is under way now.
   static Task<bool> catch_up(Invocation call) {
-    const auto shows = co_await catch_up_shows(call);
-    const auto takedowns = co_await tell_of_missed_takedowns(call);
+    const auto shows = co_await attempt(catch_up_shows(call));
+    const auto takedowns = co_await attempt(tell_of_missed_takedowns(call));
     co_return shows.has_value() && takedowns.has_value();
   }
 
   // Whether all steps succeeded. An order that cannot be opened does not stop the payouts.
   static Task<bool> run_round(std::shared_ptr<Work> work, bool was_restored, bool catches_up) {
-    auto read = co_await read_ledger_figures(work->call, work->limit, was_restored);
+    auto read = co_await attempt(read_ledger_figures(work->call, work->limit, was_restored));
     if (!read) co_return false;
     work->show(*read);
     bool is_done = true;
     if (catches_up && !work->is_stopped) {
-      is_done = (co_await catch_up(work->call)).value_or(false);
+      is_done = (co_await attempt(catch_up(work->call))).value_or(false);
       if (is_done) ++work->catch_ups;
     }
     const bool opens = read->unopened > 0;
     if (opens && !work->is_stopped) {
-      const auto opened = co_await open_old_books(work->call);
+      const auto opened = co_await attempt(open_old_books(work->call));
       if (opened) log::info("opened the books of earlier orders", {{"orders", *opened}});
       is_done = is_done && opened;
     }
@@ -85,18 +85,18 @@ struct Bookkeeper::Work {
     if (settles && !work->is_stopped) {
       Invocation patient = work->call;
       patient.step_ms = work->gateway_step_ms;
-      const auto settled = co_await settle_with_all(patient);
+      const auto settled = co_await attempt(settle_with_all(patient));
       if (!settled && !work->is_stopped)
         log::warn("a payout run did not finish; the next one continues it");
       is_done = is_done && settled;
     }
     if (work->has_payees && !work->is_stopped) {
-      const auto refused = co_await count_refused_payees(work->call);
+      const auto refused = co_await attempt(count_refused_payees(work->call));
       if (refused) work->refused_payees = *refused;
       is_done = is_done && refused;
     }
     if ((!opens && !settles) || work->is_stopped) co_return is_done;
-    read = co_await read_ledger_figures(work->call, work->limit, was_restored);
+    read = co_await attempt(read_ledger_figures(work->call, work->limit, was_restored));
     if (read) work->show(*read);
     co_return is_done&& read;
   }
@@ -140,9 +140,10 @@ void Bookkeeper::look(bool is_in_charge, bool was_restored, Time now) {
     work.is_payout_due = true;
   }
   work.is_running = true;
-  Work::run_round(work_, was_restored, catches_up)([kept = work_](const Answered<bool>& is_done) {
-    kept->finish_round(is_done.value_or(false));
-  });
+  Work::run_round(work_, was_restored, catches_up)
+      .start([kept = work_](const Answered<bool>& is_done) {
+        kept->finish_round(is_done.value_or(false));
+      });
 }
 
 void Bookkeeper::stop() { work_->is_stopped = true; }

@@ -13,7 +13,6 @@ namespace usher::cli {
 namespace {
 
 using http::Request;
-using http::Response;
 
 // Of a ticket, or of one of its orders.
 std::optional<Slot> slot_in_id(std::string_view text) {
@@ -21,15 +20,11 @@ std::optional<Slot> slot_in_id(std::string_view text) {
   return id ? std::optional{id->slot()} : std::nullopt;
 }
 
-asio::awaitable<Response> if_allowed(http::Context& context, const Request& request,
-                                     const ClusterRoute& route) {
+http::Reply if_allowed(http::Context& context, const Request& request, const ClusterRoute& route) {
   if (route.is_operators_alone && !http::is_operator(context.options.auth, request))
     co_return http::not_authorized();
-  auto asking = http::caller_of(context, request, Scope::cluster);
-  auto caller = co_await std::move(asking);
-  if (!caller) co_return std::move(caller.error());
-  auto answering = route.handler(request);
-  co_return co_await std::move(answering);
+  co_await http::caller_of(context, request, Scope::cluster);
+  co_return co_await http::reply_of(route.handler, request);
 }
 
 }  // namespace

@@ -94,8 +94,8 @@ Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
     : impl_(std::make_unique<Impl>(config, secrets, node)) {}
 Customers::~Customers() = default;
 
-void Customers::print(const UserId& user, Printout content, Callback<std::string> done) {
-  impl_->printers.print(user, std::move(content), std::move(done));
+Task<std::string> Customers::print(UserId user, Printout content) {
+  return impl_->printers.print(std::move(user), std::move(content));
 }
 
 void Customers::start_mail(const std::string& key, const std::string& address) {

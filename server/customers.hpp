@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -29,7 +29,7 @@ class Customers {
   Customers(const Config& config, const Secrets& secrets, Node& node);
   ~Customers();
 
-  void print(const UserId& user, Printout content, Callback<std::string> done);
+  Task<std::string> print(UserId user, Printout content);
   // `address` is used in links if server.public_url is empty.
   void start_mail(const std::string& key, const std::string& address);
   // Before the node stops.

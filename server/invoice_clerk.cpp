@@ -19,7 +19,7 @@ InvoiceClerk::InvoiceClerk(Market& market, DurationMs step_ms, DurationMs pause_
 void InvoiceClerk::look(std::uint64_t history, Time now) {
   if (pause_.count() == 0 || now < due_ || runs_->is_running.exchange(true)) return;
   due_ = now + pause_;
-  issue_documents(call_, history)([runs = runs_](const Answered<std::size_t>& issued) {
+  issue_documents(call_, history).start([runs = runs_](const Answered<std::size_t>& issued) {
     if (!issued) ++runs->failures;
     runs->is_running = false;
   });

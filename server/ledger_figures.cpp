@@ -28,53 +28,47 @@ void count_disputes(const Order::State& order, PaymentMode mode, TimeMs now,
 Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limit,
                                         bool was_restored) {
   const auto overview = co_await http::read_overview(call, was_restored);
-  if (!overview) co_return tl::unexpected{overview.error()};
-  const PaymentMode mode = overview->mode;
-  const Balances balances = overview->sums_in(mode).all;
+  const PaymentMode mode = overview.mode;
+  const Balances balances = overview.sums_in(mode).all;
   LedgerFigures figures;
   figures.owed.minor = -balances[LedgerAccount::owed];
-  figures.debts.minor = balances[LedgerAccount::receivable] + overview->overpaid_in(mode).minor;
-  figures.under_review = overview->orders_under_review;
-  figures.unopened = overview->unopened_orders;
-  figures.awaits_reconciliation = overview->restored_at.has_value();
+  figures.debts.minor = balances[LedgerAccount::receivable] + overview.overpaid_in(mode).minor;
+  figures.under_review = overview.orders_under_review;
+  figures.unopened = overview.unopened_orders;
+  figures.awaits_reconciliation = overview.restored_at.has_value();
 
   const TimeMs now = call.market.now();
-  auto disputes = http::visit_money_list(call, MoneyList::disputes, [&](const Order::State& order) {
+  const auto visit_disputed = [&](const Order::State& order) {
     count_disputes(order, mode, now, figures);
     return true;
-  });
-  const auto counted = co_await disputes;
-  if (!counted) co_return tl::unexpected{counted.error()};
+  };
+  co_await http::visit_money_list(call, MoneyList::disputes, visit_disputed);
 
-  auto stranded = http::visit_money_list(call, MoneyList::stranded, [&](const Order::State& order) {
+  const auto visit_stranded = [&](const Order::State& order) {
     if (books_of(order.captured_payment()->mode()) == mode)
       figures.stranded_tickets += stranded_tickets(order).size();
     return true;
-  });
-  const auto listed = co_await stranded;
-  if (!listed) co_return tl::unexpected{listed.error()};
+  };
+  co_await http::visit_money_list(call, MoneyList::stranded, visit_stranded);
 
   // The oldest come first, so the first that is not near the limit ends the search.
-  auto held = http::visit_money_list(call, MoneyList::held, [&](const Order::State& order) {
+  const auto visit_held = [&](const Order::State& order) {
     const Order::Payment* payment = order.captured_payment();
     if (!payment || books_of(payment->mode()) != mode) return true;
     figures.oldest_held_ms = std::max(figures.oldest_held_ms, now - order.ended_at);
     if (limit.threatens(order, now)) ++figures.held_near_limit;
     return limit.is_near(order.ended_at, now);
-  });
-  const auto searched = co_await held;
-  if (!searched) co_return tl::unexpected{searched.error()};
+  };
+  co_await http::visit_money_list(call, MoneyList::held, visit_held);
   co_return figures;
 }
 
 Task<std::size_t> count_refused_payees(Invocation call) {
   const LedgerService& ledger = call.market.ledger;
-  const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees);
-  if (!payees) co_return tl::unexpected{payees.error()};
+  const auto payees = co_await ledger.unpaid_payees();
   std::size_t refused = 0;
-  for (const PayeeBalance& each : *payees) {
-    const auto payee =
-        co_await task_of(ledger, &LedgerService::get_payee, each.payee, call.deadline());
+  for (const PayeeBalance& each : payees) {
+    const auto payee = co_await attempt(ledger.get_payee(each.payee, call.deadline()));
     if (!payee && !is(payee.error(), Rejection::not_found)) co_return tl::unexpected{payee.error()};
     if (payee && payee->state->payouts && payee->state->payouts->refusals > 0) ++refused;
   }

@@ -14,15 +14,14 @@ http::ReadAfter replay_from(Market& market, const http::EventStyle& style, FeedN
   return [&market, &style, names](http::FeedCursor after, std::size_t limit,
                                   const std::string& client, auto done) {
     // One more: the first is what proves the cursor.
-    market.feed.read({http::feed_after(after), limit + 1, client},
-                     [after, done, &style, names](Answered<std::vector<FeedEntry>> entries) {
-                       if (!entries) return done(std::nullopt);
-                       auto page = http::replay_page(after, *entries, style);
-                       if (names)
-                         http::name_events(page.events,
-                                           [&](auto places) { return names->of(places); });
-                       done(std::move(page));
-                     });
+    market.feed.read_on_worker(
+        {http::feed_after(after), limit + 1, client},
+        [after, done, &style, names](Answered<std::vector<FeedEntry>> entries) {
+          if (!entries) return done(std::nullopt);
+          auto page = http::replay_page(after, *entries, style);
+          if (names) http::name_events(page.events, [&](auto places) { return names->of(places); });
+          done(std::move(page));
+        });
   };
 }
 

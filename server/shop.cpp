@@ -149,7 +149,9 @@ http::RouteServices Shop::route_services() {
   http::RouteServices services;
   services.collect = [this] { return figures(); };
   services.not_ready_because = [this] { return not_ready_because(); };
-  services.backup = [this](const Callback<http::BackupTaken>& done) { backups_.make(done); };
+  services.backup = [this] {
+    return from_callback<http::BackupTaken>(std::bind_front(&LiveBackups::make, &backups_));
+  };
   services.feed_names = names_;
   services.cluster_feed = feed_;
   services.gateway = &parts_.gateway;
@@ -265,7 +267,7 @@ int Shop::wait_until_over() {
 
 void Shop::look_around() {
   if (looks_ % looks_per_takedowns == 0)
-    node_.market().admission.refresh_takedowns([](const Answered<std::monostate>&) {});
+    node_.market().admission.refresh_takedowns().start([](const Answered<std::monostate>&) {});
   streams_->set_revision(hidden_listing_count());
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());

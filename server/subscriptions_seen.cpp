@@ -15,9 +15,9 @@ namespace {
 constexpr DurationMs look_ms_max = 1'000;
 
 void keep_awake(Market& market, const SubscriptionId& id) {
-  market.subscriptions.ask(id, Delivery::Look{},
-                           {.deadline = market.now() + look_ms_max, .if_version = {}},
-                           [](const Answered<Seen<Delivery>>&) {});
+  market.subscriptions
+      .ask(id, Delivery::Look{}, {.deadline = market.now() + look_ms_max, .if_version = {}})
+      .start([](const Answered<Seen<Delivery>>&) {});
 }
 
 }  // namespace

@@ -1,10 +1,10 @@
 // The shop as routes, simulations and benchmarks see it: one small service for each concern. This
 // header only declares them, so a file includes and depends on just the services that it calls.
 //
-// Any thread may call a service. The callback is called exactly once, also on timeout, overload and
-// shutdown. It runs on an actor's or a worker's thread, or on the caller's before the call returns,
-// and it must not block. A command is answered when its events are durable. Reads are linearizable
-// unless they say otherwise, and an unknown id is rejected as not_found.
+// A service's method returns a Task (core/task.hpp), which any thread may await or start. It gets
+// exactly one answer, also on timeout, overload and shutdown. A command is answered when its events
+// are durable. Reads are linearizable unless they say otherwise, and an unknown id is rejected as
+// not_found.
 #pragma once
 
 #include "actors/market/core/answers.hpp"

@@ -1,9 +1,9 @@
-// What every route shares, and how a route is added: a free coroutine `Response f(Context&,
+// What every route shares, and how a route is added: a free coroutine `Reply f(Context&,
 // const Request&)`. Parse, ask, answer; what is the same for all is done around it (routes.cpp).
 #pragma once
 
-#include <asio/awaitable.hpp>
 #include <atomic>
+#include <coroutine>
 #include <functional>
 #include <map>
 #include <memory>
@@ -11,7 +11,6 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/message.hpp"
 #include "http/front/metrics.hpp"
@@ -22,10 +21,10 @@
 #include "http/requests/options.hpp"
 #include "http/requests/session_versions.hpp"
 #include "http/requests/token_cache.hpp"
+#include "http/routes/reply.hpp"
 #include "http/routes/routes.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/event_style.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
@@ -99,7 +98,7 @@ struct Context {
 
 // Context and request outlive the coroutine: the router's handlers own the one, the connection the
 // other.
-using Route = std::function<asio::awaitable<Response>(Context&, const Request&)>;
+using Route = std::function<Reply(Context&, const Request&)>;
 
 // Whether the route compares If-Match with its aggregate's version. If not, a PUT or DELETE is
 // compared with the ETag of its GET, and any other condition is refused (repeats.hpp). Reads are
@@ -184,16 +183,6 @@ void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);
 void add_settlement_routes(Routes& routes);
 
-// Awaits a use case, or one call of a service's method, and continues on the request's thread.
-template <class T>
-asio::awaitable<Answered<T>> result_of(Task<T> task) {
-  return answer_of<T>(std::move(task));
-}
-template <class Service, class Method, class... Arguments>
-auto result_of(Service& service, Method method, Arguments&&... arguments) {
-  return result_of(task_of(service, method, std::forward<Arguments>(arguments)...));
-}
-
 [[nodiscard]] inline Response no_content() {
   Response response;
   response.status = 204;
@@ -201,3 +190,10 @@ auto result_of(Service& service, Method method, Arguments&&... arguments) {
 }
 
 }  // namespace usher::http
+
+// A use case may outlive its request and runs on any thread, so it takes an Invocation. This makes
+// a coroutine that returns Task<T> and takes the context a compile error ("no promise_type").
+template <class T, class... Others>
+struct std::coroutine_traits<usher::Task<T>, usher::http::Context&, Others...> {};
+template <class T, class... Others>
+struct std::coroutine_traits<usher::Task<T>, const usher::http::Context&, Others...> {};

@@ -7,7 +7,7 @@ namespace usher::http {
 namespace {
 
 // GET /openapi.yaml  ->  200
-asio::awaitable<Response> get_openapi(Context&, const Request&) {
+Reply get_openapi(Context&, const Request&) {
   Response response;
   response.header("Content-Type", "application/yaml; charset=utf-8");
   response.body = openapi_yaml;
@@ -15,7 +15,7 @@ asio::awaitable<Response> get_openapi(Context&, const Request&) {
 }
 
 // GET /docs  ->  200
-asio::awaitable<Response> get_docs(Context&, const Request&) {
+Reply get_docs(Context&, const Request&) {
   Response response;
   response.header("Content-Type", "text/html; charset=utf-8");
   response.header("Content-Security-Policy", std::string{api_page_policy});

@@ -30,21 +30,16 @@ UserId downloading_user(const Principal& caller) {
 
 }  // namespace
 
-std::optional<Response> refuse_download(Context& context, const Principal& caller) {
+RouteTask<> refuse_download(Context& context, const Principal& caller) {
   const auto wait_s = context.downloads.refuse(downloading_user(caller).text, context.steady_now());
-  return wait_s ? std::optional{too_many_requests(*wait_s)} : std::nullopt;
+  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  co_return {};
 }
 
-asio::awaitable<Response> pdf_download(Context& context, const Principal& caller, Printout content,
-                                       std::string name) {
+Reply pdf_download(Context& context, const Principal& caller, Printout content, std::string name) {
   if (!context.services.print) co_return problem(failed_with(Failure::unavailable).value());
-  std::function<void(Callback<std::string>)> start =
-      std::bind_front(context.services.print, downloading_user(caller), std::move(content));
-  auto printing = answer_of<std::string>(std::move(start));
-  auto pdf = co_await std::move(printing);
-  if (!pdf) co_return problem(pdf.error());
   Response response;
-  response.body = *std::move(pdf);
+  response.body = co_await context.services.print(downloading_user(caller), std::move(content));
   response.header("Content-Type", "application/pdf").header("Cache-Control", "private, no-store");
   response.header("Content-Disposition", "attachment; filename=\"" + name + ".pdf\"");
   co_return response;

@@ -13,8 +13,7 @@ namespace usher::http {
 // The names have no extension, and nothing that a header would have to escape.
 [[nodiscard]] Response csv_download(std::string text, const std::string& name);
 // 429 past the caller's limit on downloads.
-[[nodiscard]] std::optional<Response> refuse_download(Context& context, const Principal& caller);
-[[nodiscard]] asio::awaitable<Response> pdf_download(Context& context, const Principal& caller,
-                                                     Printout content, std::string name);
+RouteTask<> refuse_download(Context& context, const Principal& caller);
+Reply pdf_download(Context& context, const Principal& caller, Printout content, std::string name);
 
 }  // namespace usher::http

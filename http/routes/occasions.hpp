@@ -10,31 +10,28 @@
 
 namespace usher::http {
 
-inline asio::awaitable<Occasions> read_occasions(Context& context,
-                                                 std::vector<std::optional<ShowId>> wanted) {
+inline RouteTask<Occasions> read_occasions(Context& context,
+                                           std::vector<std::optional<ShowId>> wanted) {
   std::vector<ShowId> ids;
   for (const auto& id : wanted)
     if (id) ids.push_back(*id);
   if (ids.empty()) co_return Occasions{};
-  auto reading = result_of(occasions_of(context.call_by({}), std::move(ids)));
-  auto shows = co_await std::move(reading);
+  auto shows = co_await attempt(occasions_of(context.call_by({}), std::move(ids)));
   co_return std::move(shows).value_or(Occasions{});
 }
 
-inline asio::awaitable<Occasions> occasions_for(Context& context, const Order::State& order) {
+inline RouteTask<Occasions> occasions_for(Context& context, const Order::State& order) {
   return read_occasions(context, {order.show_id()});
 }
 
-inline asio::awaitable<Occasions> occasions_for(Context& context,
-                                                const std::vector<OrderRow>& orders) {
+inline RouteTask<Occasions> occasions_for(Context& context, const std::vector<OrderRow>& orders) {
   std::vector<std::optional<ShowId>> ids(orders.size());
   std::transform(orders.begin(), orders.end(), ids.begin(),
                  [](const OrderRow& row) { return row.state.show_id(); });
   return read_occasions(context, std::move(ids));
 }
 
-inline asio::awaitable<Occasions> occasions_for(Context& context,
-                                                const std::vector<TicketRow>& tickets) {
+inline RouteTask<Occasions> occasions_for(Context& context, const std::vector<TicketRow>& tickets) {
   std::vector<std::optional<ShowId>> ids(tickets.size());
   std::transform(tickets.begin(), tickets.end(), ids.begin(),
                  [](const TicketRow& row) { return row.state.listing.show; });

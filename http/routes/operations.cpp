@@ -9,7 +9,6 @@
 #include "http/routes/context.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
-#include "service/ask.hpp"
 #include "service/refusals.hpp"
 
 namespace usher::http {
@@ -20,14 +19,14 @@ std::vector<Figure> figures(const Context& context) {
 }
 
 // GET /healthz  ->  200
-asio::awaitable<Response> get_health(Context&, const Request&) {
+Reply get_health(Context&, const Request&) {
   auto response = json_response(200, R"({"status":"ok"})");
   response.header("Cache-Control", "no-store");
   co_return response;
 }
 
 // GET /readyz  ->  200 | 503
-asio::awaitable<Response> get_readiness(Context& context, const Request&) {
+Reply get_readiness(Context& context, const Request&) {
   const auto reason = context.not_ready_because();
   const std::size_t down = context.services.shards_down ? context.services.shards_down() : 0;
   const std::string degraded = down == 0 ? "" : R"(,"shardsDown":)" + std::to_string(down);
@@ -38,7 +37,7 @@ asio::awaitable<Response> get_readiness(Context& context, const Request&) {
 }
 
 // GET /metrics  ->  200 | 401
-asio::awaitable<Response> get_metrics(Context& context, const Request& request) {
+Reply get_metrics(Context& context, const Request& request) {
   if (!context.options.metrics_are_public && !is_operator(context.options.auth, request))
     co_return not_authorized();
   Response response;
@@ -49,7 +48,7 @@ asio::awaitable<Response> get_metrics(Context& context, const Request& request) 
 }
 
 // GET /api/admin/stats  ->  200 | 401
-asio::awaitable<Response> get_stats(Context& context, const Request& request) {
+Reply get_stats(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   co_return private_json(200, context.metrics.as_json(figures(context), context.market.now()));
 }
@@ -61,13 +60,10 @@ struct NewestBackup {
 };
 
 // POST /api/admin/backup  ->  201 {"folder", "number", "shardEnds"} | 401 | 404 | 503
-asio::awaitable<Response> post_backup(std::shared_ptr<NewestBackup> newest, Context& context,
-                                      const Request& request) {
+Reply post_backup(std::shared_ptr<NewestBackup> newest, Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!context.services.backup) co_return not_found();
-  auto start = [&context](Callback<BackupTaken> done) { context.services.backup(std::move(done)); };
-  auto making = answer_of<BackupTaken>(std::move(start));
-  const auto made = co_await std::move(making);
+  const auto made = co_await attempt(context.services.backup());
   if (!made) {
     ErrorAnswer why = answer_to(std::get<Failure>(made.error().why));
     if (!made.error().detail.empty()) why.message = made.error().detail;
@@ -88,20 +84,19 @@ asio::awaitable<Response> post_backup(std::shared_ptr<NewestBackup> newest, Cont
   co_return response;
 }
 
-asio::awaitable<Response> replay_backup(std::shared_ptr<NewestBackup> newest, Context& context,
-                                        const Request& request) {
+Reply replay_backup(std::shared_ptr<NewestBackup> newest, Context& context,
+                    const Request& request) {
   std::string body;
   {
     const std::lock_guard lock{newest->mutex};
     body = newest->body;
   }
   if (!body.empty()) co_return json_response(201, std::move(body));
-  auto making = post_backup(newest, context, request);
-  co_return co_await std::move(making);
+  co_return co_await post_backup(newest, context, request);
 }
 
 // GET /api/config  ->  200
-asio::awaitable<Response> get_config(Context& context, const Request&) {
+Reply get_config(Context& context, const Request&) {
   co_return json_response(200, config_json(context.options));
 }
 

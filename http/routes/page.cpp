@@ -43,19 +43,17 @@ std::string preload_of_poster(std::string_view state) {
 }
 
 // A free coroutine: what a lambda captures would not outlive its first suspension safely.
-asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, const Request& request,
-                                          const std::string& index_html) {
+Reply page_with_state(Context& context, const Request& request, const std::string& index_html) {
   Response response;
   response.body = with_needed_parts(index_html, request);
   response.header("Content-Type", "text/html; charset=utf-8");
   response.header("Cache-Control", "private, no-store");  // it names who is signed in
   // What is for sale is asked for here as by any other request. Without it the page is whole, and
   // asks by itself.
-  if (context->requests.refuse(request.client, context->market.now())) co_return response;
+  if (context.requests.refuse(request.client, context.market.now())) co_return response;
   const auto at = response.body.find(placeholder);
   if (at != std::string::npos) {
-    auto asking = page_state(*context, request);
-    const std::string state = co_await std::move(asking);
+    const std::string state = co_await page_state(context, request);
     std::string block{state_begin};
     block.append(state).append(state_end);
     if (!request.query_param("q") && !request.query_param("from"))
@@ -65,8 +63,7 @@ asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, cons
   const auto begin = response.body.find(head_begin);
   const auto end = response.body.find(head_end);
   if (begin < end && end < at) {  // before the state, so the places are still right
-    auto asking = page_head(*context, request);
-    const std::string head = co_await std::move(asking);
+    const std::string head = co_await page_head(context, request);
     response.body.replace(begin, end + head_end.size() - begin, head);
   }
   co_return response;
@@ -118,25 +115,20 @@ const std::vector<std::string>& page_paths() {
   return paths;
 }
 
-asio::awaitable<std::string> page_state(Context& context, const Request& request) {
+RouteTask<std::string> page_state(Context& context, const Request& request) {
   TicketSearch search{.sort = TicketSort::newest, .text = {}, .page = {}};
   search.page.limit = context.options.pages.first_page_rows;
   // Whoever asks for the page again and again waits for himself.
   search.page.client = client_key(request.client);
   Request asked;  // what the page goes on with
   asked.query = {{"sort", "-created"}};
-  auto reading =
-      result_of(context.market.tickets, &TicketService::tickets_for_sale, std::move(search));
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.tickets.tickets_for_sale(std::move(search)));
 
   // When nobody knows who asks, the page says nothing of it, and finds out with its first request.
-  auto asking_who = current_session(context, request);
-  const auto session = co_await std::move(asking_who);
+  const auto session = co_await attempt(current_session(context, request));
 
-  auto asking_shows = first_shows(context, request);
-  const auto shows = co_await std::move(asking_shows);
-  auto asking_brand = result_of(context.market.identity.brand(context.call_by({})));
-  const auto brand = co_await std::move(asking_brand);
+  const auto shows = co_await first_shows(context, request);
+  const auto brand = co_await attempt(context.market.identity.brand(context.call_by({})));
 
   const auto scope = scope_of(context.history(), asked, "/api/tickets");
   const auto state = json_of([&](JsonWriter& json) {
@@ -176,7 +168,7 @@ tl::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(const st
 Handler page_handler(std::shared_ptr<const StaticFiles> files, std::shared_ptr<Context> context) {
   if (!files) return api_or(std::move(context), without_static_files());
   auto hook = [context](const Request& request, const std::string& index_html) {
-    return page_with_state(context, request, index_html);
+    return serve(page_with_state(*context, request, index_html));
   };
   return api_or(std::move(context), static_files(files, std::move(hook)));
 }

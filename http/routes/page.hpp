@@ -1,7 +1,6 @@
 // The web page in front of the API: files from a folder, index.html with its first state.
 #pragma once
 
-#include <asio/awaitable.hpp>
 #include <memory>
 #include <string>
 #include <tl/expected.hpp>
@@ -10,6 +9,7 @@
 #include "http/front/message.hpp"
 #include "http/front/router.hpp"
 #include "http/front/static_files.hpp"
+#include "http/routes/reply.hpp"
 #include "http/routes/routes.hpp"
 
 namespace usher::http {
@@ -30,6 +30,6 @@ namespace usher::http {
 // first view needs no request: {"currentUser","tickets":{"rows","next"}|null,"config",
 // "serverTime"} (docs/openapi.yaml: InitialState). `tickets` is null when they could not be read:
 // the page asks again by itself.
-[[nodiscard]] asio::awaitable<std::string> page_state(Context& context, const Request& request);
+RouteTask<std::string> page_state(Context& context, const Request& request);
 
 }  // namespace usher::http

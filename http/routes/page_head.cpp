@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <utility>
 
 #include "actors/market/domain/price_text.hpp"
 #include "actors/market/identity/identity_service.hpp"
@@ -13,7 +12,6 @@
 #include "http/routes/context.hpp"
 #include "http/routes/shows/show_head.hpp"
 #include "http/views/identity/shop_view.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
@@ -99,12 +97,10 @@ std::string origin_of(const Context& context, const Request& request) {
   return (request.secure ? "https://" : "http://") + std::string{host};
 }
 
-asio::awaitable<std::string> page_head(Context& context, const Request& request) {
-  auto asking_brand = result_of(context.market.identity.brand(context.call_by({})));
-  const auto brand = co_await std::move(asking_brand);
-  const std::string shop = shop_name(*brand.value());
-  auto asking_show = show_head(context, request);
-  const auto show = co_await std::move(asking_show);
+RouteTask<std::string> page_head(Context& context, const Request& request) {
+  const auto brand = co_await context.market.identity.brand(context.call_by({}));
+  const std::string shop = shop_name(*brand);
+  const auto show = co_await show_head(context, request);
   if (show) {
     About about_show{shortened(show->title), show->description};
     if (!show->picture.empty()) about_show.picture = show->picture;
@@ -112,8 +108,7 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
   }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {
-    auto asking = get<Ticket>(context.market.tickets, *id, context.deadline());
-    const auto ticket = co_await std::move(asking);
+    const auto ticket = co_await attempt(context.market.tickets.get(*id, context.deadline()));
     if (ticket) {
       const Ticket::State& state = *ticket->state;
       about.title = shortened(state.listing.title);

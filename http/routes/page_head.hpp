@@ -2,12 +2,12 @@
 // messengers and networks that draw a card for a link (Open Graph).
 #pragma once
 
-#include <asio/awaitable.hpp>
 #include <string>
 #include <string_view>
 
 #include "http/front/message.hpp"
 #include "http/front/text.hpp"
+#include "http/routes/reply.hpp"
 
 namespace usher::http {
 
@@ -15,7 +15,7 @@ struct Context;
 
 // <title> and <meta> elements: those of the ticket, show or production in the path, else the
 // shop's. One that is not there, or cannot be read now, has the shop's.
-[[nodiscard]] asio::awaitable<std::string> page_head(Context& context, const Request& request);
+RouteTask<std::string> page_head(Context& context, const Request& request);
 
 // "https://tickets.example": server.public_url, or else from the request's Host. Empty when that is
 // no plain host[:port], which could lead anywhere or say anything.

@@ -10,11 +10,9 @@ namespace usher::http {
 namespace {
 
 // Another request's partial read may mark this answer too, but then shards were down meanwhile.
-asio::awaitable<Response> serve_and_mark(const Route& list, Context& context,
-                                         const Request& request) {
+Reply serve_and_mark(const Route& list, Context& context, const Request& request) {
   const std::uint64_t before = context.services.partial_reads();
-  auto listing = list(context, request);
-  Response response = co_await std::move(listing);
+  Response response = co_await response_of(list(context, request));
   if (response.status != 200) co_return response;
   response.header("Vary", "Prefer");
   if (context.services.partial_reads() == before || !prefers_partial(request)) co_return response;

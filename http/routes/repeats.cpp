@@ -93,56 +93,48 @@ RequestKey::AnyId record_of(int status) {
 int status_in(const RequestKey::AnyId& record) { return record[0] * 100 + record[1]; }
 bool is_success(const Response& response) { return response.status / 100 == 2; }
 
-asio::awaitable<Response> replay(Context& context, const RouteEntry& entry, const Request& request,
-                                 int status) {
+Reply replay(Context& context, const RouteEntry& entry, const Request& request, int status) {
   if (status == 204) co_return no_content();
   if (!entry.repeats.replay) co_return json_response(status, "{}");
-  auto replaying = entry.repeats.replay(context, request);
-  Response response = co_await std::move(replaying);
+  Response response = co_await response_of(entry.repeats.replay(context, request));
   if (is_success(response)) response.status = status;
   co_return response;
 }
 
 // The comparison is not atomic with the write. A resource without a GET has no ETag to match.
-asio::awaitable<std::optional<Response>> refuse_conditions(Context& context,
-                                                           const RouteEntry& entry,
-                                                           const Request& request) {
+RouteTask<> refuse_conditions(Context& context, const RouteEntry& entry, const Request& request) {
   const bool names_resource = request.method == "PUT" || request.method == "DELETE";
   static constexpr std::array<std::string_view, 3> names{"If-Match", "If-None-Match",
                                                          "If-Unmodified-Since"};
   for (const std::string_view name : names)
     if (request.headers.find(name) && !(names_resource && name == "If-Match"))
-      co_return error_response(400, code::invalid_precondition,
-                               std::string{name} + " is not supported for this request");
+      co_return tl::unexpected{
+          error_response(400, code::invalid_precondition,
+                         std::string{name} + " is not supported for this request")};
   const auto tags = request.headers.joined("If-Match");
-  if (!tags || trimmed(*tags) == "*") co_return std::nullopt;
+  if (!tags || trimmed(*tags) == "*") co_return {};
   if (!is_etag_list(*tags))
-    co_return error_response(400, code::invalid_precondition,
-                             "If-Match must be * or a list of ETags");
+    co_return tl::unexpected{
+        error_response(400, code::invalid_precondition, "If-Match must be * or a list of ETags")};
   if (entry.read && *entry.read) {
     Request get = request;
     get.method = "GET";
-    auto reading = (*entry.read)(context, get);
-    Response current = co_await std::move(reading);
-    if (current.status != 200 && current.status != 404) co_return current;
+    Response current = co_await response_of((*entry.read)(context, get));
+    if (current.status != 200 && current.status != 404)
+      co_return tl::unexpected{std::move(current)};
     const std::string tag{current.headers.find("ETag").value_or(content_etag(current.body))};
-    if (current.status == 200 && names_etag(*tags, etag_in(context.history(), tag)))
-      co_return std::nullopt;
+    if (current.status == 200 && names_etag(*tags, etag_in(context.history(), tag))) co_return {};
   }
-  co_return error_response(412, code::stale_version, "If-Match does not name the current ETag");
+  co_return tl::unexpected{
+      error_response(412, code::stale_version, "If-Match does not name the current ETag")};
 }
 
-asio::awaitable<Response> serve_conditional(Context& context, const RouteEntry& entry,
-                                            const Request& request) {
-  auto judging = refuse_conditions(context, entry, request);
-  auto refusal = co_await std::move(judging);
-  if (refusal) co_return *std::move(refusal);
-  auto answering = entry.route(context, request);
-  co_return co_await std::move(answering);
+Reply serve_conditional(Context& context, const RouteEntry& entry, const Request& request) {
+  co_await refuse_conditions(context, entry, request);
+  co_return co_await entry.route(context, request);
 }
 
-asio::awaitable<Response> serve_new(Context& context, const RouteEntry& entry,
-                                    const Request& request) {
+Reply serve_new(Context& context, const RouteEntry& entry, const Request& request) {
   const Headers& headers = request.headers;
   const bool is_conditional = headers.find("If-Match") || headers.find("If-None-Match") ||
                               headers.find("If-Unmodified-Since");
@@ -151,33 +143,28 @@ asio::awaitable<Response> serve_new(Context& context, const RouteEntry& entry,
   return entry.route(context, request);
 }
 
-asio::awaitable<Response> serve_keyed(Context& context, const RouteEntry& entry,
-                                      const Request& request) {
-  const auto keyed = keyed_request(context, request);
-  if (!keyed) co_return keyed.error();
-  const RequestKeyId id = (*keyed)->id_for("done");
-  auto reading = result_of(context.market.request_keys, &RequestKeys::get, id, context.deadline());
-  const auto done = co_await std::move(reading);
+Reply serve_keyed(Context& context, const RouteEntry& entry, const Request& request) {
+  const auto keyed = co_await keyed_request(context, request);
+  const RequestKeyId id = keyed->id_for("done");
+  const auto done = co_await attempt(context.market.request_keys.get(id, context.deadline()));
   if (!done && !is(done.error(), Rejection::not_found)) co_return problem(done.error());
-  if (done && done->state->fingerprint != (*keyed)->fingerprint)
+  if (done && done->state->fingerprint != keyed->fingerprint)
     co_return problem(rejected_as(Rejection::key_reused).value());
   auto answering = done ? replay(context, entry, request, status_in(done->state->id))
                         : serve_new(context, entry, request);
-  Response response = co_await std::move(answering);
+  Response response = co_await response_of(std::move(answering));
   if (done || !is_success(response)) co_return response;
   const RequestKey::Command record =
-      RequestKey::Claim{(*keyed)->fingerprint, record_of(response.status)};
-  auto recording =
-      result_of(context.market.request_keys, &RequestKeys::ask, id, record, context.ask_options());
-  static_cast<void>(co_await std::move(recording));  // the write has succeeded either way
+      RequestKey::Claim{keyed->fingerprint, record_of(response.status)};
+  // The write has succeeded even if this fails.
+  co_await attempt(context.market.request_keys.ask(id, record, context.ask_options()));
   co_return response;
 }
 
 }  // namespace
 }  // namespace repeats
 
-asio::awaitable<Response> serve_write(Context& context, const RouteEntry& entry,
-                                      const Request& request) {
+Reply serve_write(Context& context, const RouteEntry& entry, const Request& request) {
   const bool is_keyed = entry.repeats.kind == Repeats::Kind::recorded &&
                         context.options.keys_on_every_write &&
                         request.headers.find("Idempotency-Key");
@@ -185,31 +172,27 @@ asio::awaitable<Response> serve_write(Context& context, const RouteEntry& entry,
                   : repeats::serve_new(context, entry, request);
 }
 
-asio::awaitable<tl::expected<WriteAttempt, Response>> attempt_of(Context& context,
-                                                                 const Request& request) {
-  const auto keyed = repeats::keyed_request(context, request);
-  if (!keyed) co_return tl::unexpected{keyed.error()};
-  WriteAttempt attempt{context.market.ids.new_ticket_id().bytes(),
-                       std::string(repeats::secret_bytes, '\0')};
-  if (!*keyed) {
-    if (RAND_priv_bytes(reinterpret_cast<unsigned char*>(attempt.secret.data()),
+RouteTask<WriteAttempt> attempt_of(Context& context, const Request& request) {
+  const auto keyed = co_await repeats::keyed_request(context, request);
+  WriteAttempt drawn{context.market.ids.new_ticket_id().bytes(),
+                     std::string(repeats::secret_bytes, '\0')};
+  if (!keyed) {
+    if (RAND_priv_bytes(reinterpret_cast<unsigned char*>(drawn.secret.data()),
                         repeats::secret_bytes) != 1)
       co_return tl::unexpected{internal_error()};
-    co_return attempt;
+    co_return drawn;
   }
   // With the fingerprint in the id, a key that was only tried can be used for another request.
-  const repeats::KeyedRequest& wanted = **keyed;
+  const repeats::KeyedRequest& wanted = *keyed;
   const std::string asked(wanted.fingerprint.begin(), wanted.fingerprint.end());
   const MadeOnce once{OnceKey{wanted.id_for("attempt " + asked), wanted.fingerprint},
                       context.deadline()};
-  auto claiming = result_of(usher::claim(context.market, once, attempt.id));
-  const auto claimed = co_await std::move(claiming);
-  if (!claimed) co_return tl::unexpected{problem(claimed.error())};
-  attempt.id = claimed->id;
-  attempt.is_repeat = claimed->is_repeat;
-  attempt.secret =
-      repeats::keyed_hash(context, "secret " + TicketId{attempt.id}.hex() + ' ' + wanted.key);
-  co_return attempt;
+  const auto claimed = co_await usher::claim(context.market, once, drawn.id);
+  drawn.id = claimed.id;
+  drawn.is_repeat = claimed.is_repeat;
+  drawn.secret =
+      repeats::keyed_hash(context, "secret " + TicketId{drawn.id}.hex() + ' ' + wanted.key);
+  co_return drawn;
 }
 
 }  // namespace usher::http

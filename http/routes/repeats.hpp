@@ -7,15 +7,13 @@
 #pragma once
 
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/core/once.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::http {
 
-[[nodiscard]] asio::awaitable<Response> serve_write(Context& context, const RouteEntry& entry,
-                                                    const Request& request);
+Reply serve_write(Context& context, const RouteEntry& entry, const Request& request);
 
 // Without a key both are new. With one, every repeat of the request gets the same.
 struct WriteAttempt {
@@ -24,7 +22,6 @@ struct WriteAttempt {
   bool is_repeat = false;
 };
 // With a key it writes, so call it once the caller is known.
-[[nodiscard]] asio::awaitable<tl::expected<WriteAttempt, Response>> attempt_of(
-    Context& context, const Request& request);
+RouteTask<WriteAttempt> attempt_of(Context& context, const Request& request);
 
 }  // namespace usher::http

@@ -1,20 +1,17 @@
 #include "http/routes/routes.hpp"
 
 #include <chrono>
-#include <exception>
 #include <stdexcept>
 #include <utility>
 
 #include "base/byte_order_mark.hpp"
 #include "base/hex.hpp"
-#include "base/log/log.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/net/front_state.hpp"
 #include "http/front/open_routes.hpp"
 #include "http/front/text.hpp"
-#include "http/front/waits.hpp"
 #include "http/requests/cross_origin.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
@@ -68,52 +65,37 @@ bool writes_a_part(const Request& request) {
   return !is_read(request) && request.headers.find("Content-Range").has_value();
 }
 
+Reply run_route(Context& context, const RouteEntry& entry, const Request& request) {
+  return is_read(request) ? entry.route(context, request) : serve_write(context, entry, request);
+}
+
 // A browser has one session and many tabs. A client that says whom it acts for is refused when the
 // session is somebody else's by now, or nobody's: what a person does in one tab is never done as
 // whoever has signed in with another. Judged here, with the session that the route will see.
-asio::awaitable<std::optional<Response>> refuse_as_another(Context& context, const Request& request,
-                                                           std::string_view acts_for) {
-  auto asking = signed_in(context, request);
-  auto session = co_await std::move(asking);
-  if (!session) co_return std::move(session.error());
-  if (percent_encoded(session->user.text) == acts_for) co_return std::nullopt;
-  co_return error_response(401, code::signed_in_as_another, "Signed in as somebody else");
+Reply run_as_named_user(Context& context, const RouteEntry& entry, const Request& request,
+                        std::string_view acts_for) {
+  const auto session = co_await signed_in(context, request);
+  if (percent_encoded(session.user.text) != acts_for)
+    co_return error_response(401, code::signed_in_as_another, "Signed in as somebody else");
+  co_return co_await run_route(context, entry, request);
 }
 
-// An exception of a library or a bug is one failed request, not a failed node.
+Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& request) {
+  if (const auto wait_s = context.requests.refuse(request.client, context.market.now()))
+    co_return too_many_requests(*wait_s);
+  if (writes_a_part(request))
+    co_return error_response(400, "Content-Range is not supported: send the complete body");
+  if (is_foreign(context.options.origins, request))
+    co_return error_response(403, "Requests from this origin are not allowed");
+  if (const auto acts_for = request.headers.find(acts_for_header))
+    co_return co_await run_as_named_user(context, entry, request, *acts_for);
+  co_return co_await run_route(context, entry, request);
+}
+
 asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const RouteEntry& entry,
                                  const Request& request) {
   const auto start = std::chrono::steady_clock::now();
-  Response response;
-  if (const auto wait_s = context.requests.refuse(request.client, context.market.now())) {
-    response = too_many_requests(*wait_s);
-  } else if (writes_a_part(request)) {
-    response = error_response(400, "Content-Range is not supported: send the complete body");
-  } else {
-    try {
-      if (is_foreign(context.options.origins, request)) {
-        response = error_response(403, "Requests from this origin are not allowed");
-      } else {
-        std::optional<Response> refusal;
-        if (const auto acts_for = request.headers.find(acts_for_header)) {
-          auto judging = refuse_as_another(context, request, *acts_for);
-          refusal = co_await std::move(judging);
-        }
-        if (refusal) {
-          response = std::move(*refusal);
-        } else {
-          auto answering = is_read(request) ? entry.route(context, request)
-                                            : serve_write(context, entry, request);
-          response = co_await std::move(answering);
-        }
-      }
-    } catch (const GivenUp&) {
-      response = given_up();
-    } catch (const std::exception& error) {
-      log::error("a route failed", {{"why", error.what()}});
-      response = internal_error();
-    }
-  }
+  Response response = co_await serve(run_if_allowed(context, entry, request));
   // A node that has not got its data yet does not know of which history it is.
   if (const auto why = response.status == 410 ? context.not_ready_because() : std::nullopt)
     response = not_ready(*why);
@@ -135,14 +117,13 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
 asio::awaitable<Response> counted(RouteMetrics& metrics, const Handler& page,
                                   const Request& request) {
   const auto start = std::chrono::steady_clock::now();
-  auto answering = page(request);
-  Response response = co_await std::move(answering);
+  Response response = co_await page(request);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
   metrics.count(response.status, took.count());
   co_return response;
 }
 
-asio::awaitable<Response> unknown_path(Context&, const Request&) { co_return not_found(); }
+Reply unknown_path(Context&, const Request&) { co_return not_found(); }
 
 asio::awaitable<Response> answer_preflight(std::shared_ptr<const Context> context,
                                            std::shared_ptr<const std::string> methods,

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/metrics.hpp"
@@ -39,7 +40,7 @@ struct RouteServices {
   std::function<std::optional<std::string>()> not_ready_because;
   // Makes a backup of the running node; a refusal's detail says why there is none. Null: not on
   // this node.
-  std::function<void(Callback<BackupTaken> done)> backup;
+  std::function<Task<BackupTaken>()> backup;
   // Cursors of the feed that hold on every node of a cluster. Null: this node is alone.
   std::shared_ptr<FeedNames> feed_names;
   std::shared_ptr<ClusterFeed> cluster_feed = {};  // for when the node lacks shards; may be null
@@ -53,7 +54,7 @@ struct RouteServices {
   PaymentGateway* gateway = nullptr;
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
   // Makes a PDF for a user on a worker. Null: this node cannot print.
-  std::function<void(const UserId&, Printout, Callback<std::string>)> print = {};
+  std::function<Task<std::string>(UserId, Printout)> print = {};
   // Gauges::partial_reads, and the number of shards that are down. Null: this node is alone.
   std::function<std::uint64_t()> partial_reads = {};
   std::function<std::size_t()> shards_down = {};

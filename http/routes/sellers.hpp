@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "http/routes/context.hpp"
 
@@ -12,8 +11,6 @@ inline constexpr std::string_view organisation_header = "Usher-Organisation";
 
 // The organisation of the API key or of the header, or else the signed-in user. 401, 403 or 503
 // unless the caller may do this for that seller.
-[[nodiscard]] asio::awaitable<tl::expected<UserId, Response>> seller_for(Context& context,
-                                                                         const Request& request,
-                                                                         Action action);
+RouteTask<UserId> seller_for(Context& context, const Request& request, Action action);
 
 }  // namespace usher::http

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <memory>
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
@@ -14,7 +15,6 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/partial_node.hpp"
-#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace {
@@ -26,17 +26,12 @@ DurationMs lag_ms_max(const SessionVersions& versions) {
   return std::min(lag_ms, versions.age_ms_max() / 2);
 }
 
-asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, AccountKey name) {
-  return result_of(context.market.accounts, &AccountService::get_recent, std::move(name),
-                   lag_ms_max(*context.session_versions), context.deadline());
-}
-
 // 0 for an id that never had an account.
-asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const Session& session) {
+Task<std::uint64_t> look_up_version(Invocation call, Session session, DurationMs lag_ms) {
   std::uint64_t version = 0;
   for (const auto& name : accounts_of(session)) {
-    auto looking = recent_account(context, name);
-    const auto account = co_await std::move(looking);
+    const auto account =
+        co_await attempt(call.market.accounts.get_recent(name, lag_ms, call.deadline()));
     // A restore can bring back an erased account without the end of its sessions.
     if (account && account->state->user == session.user)
       co_return account->state->closed ? std::numeric_limits<std::uint64_t>::max()
@@ -49,31 +44,60 @@ asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const
   co_return version;
 }
 
+Task<std::optional<Session>> looked_up_session(Invocation call,
+                                               std::shared_ptr<SessionVersions> versions,
+                                               Session session, TimeMs began) {
+  const DurationMs lag_ms = lag_ms_max(*versions);
+  const auto version = co_await look_up_version(std::move(call), session, lag_ms);
+  versions->learn(session.user, version, began - lag_ms);
+  if (session.version < version) co_return std::nullopt;
+  co_return std::move(session);
+}
+
+Task<> sign_out_of_account(Invocation call, std::shared_ptr<SessionVersions> versions,
+                           std::function<TimeMs()> steady_now, Session session) {
+  if (!versions->is_on()) co_return {};
+  for (const auto& name : accounts_of(session)) {
+    Account::Command command = Account::SignOut{session.user, session.version};
+    const TimeMs began = steady_now();
+    const auto account =
+        co_await attempt(call.market.accounts.ask(name, std::move(command), call.ask_options()));
+    if (account) {
+      versions->learn(session.user, account->state->session_version, began);
+      co_return {};
+    }
+    if (!is(account.error(), Rejection::not_found)) co_return tl::unexpected{account.error()};
+  }
+  co_return {};
+}
+
+Task<Seen<Account>> learn_version_after(Task<Seen<Account>> change,
+                                        std::shared_ptr<SessionVersions> versions, UserId user,
+                                        TimeMs began) {
+  auto account = co_await std::move(change);
+  if (versions->is_on()) versions->learn(user, account.state->session_version, began);
+  co_return account;
+}
+
 bool bears(const Request& request, TokenKind kind) {
   return has_kind(bearer_token(request).value_or(""), kind);
 }
 
-asio::awaitable<tl::expected<Session, Response>> guest_session(Context& context,
-                                                               const Request& request) {
-  auto checking =
-      result_of(read_guest_token(context.call_by({}), std::string{bearer_token(request).value()}));
-  const auto link = co_await std::move(checking);
-  if (!link) co_return tl::unexpected{problem(link.error())};
-  auto reading = result_of(context.market.orders, &OrderService::get, link->id, context.deadline());
-  const auto order = co_await std::move(reading);
-  if (!order) co_return tl::unexpected{problem(order.error())};
-  const Order::State& state = *order->state;
+RouteTask<Session> guest_session(Context& context, const Request& request) {
+  const auto link =
+      co_await read_guest_token(context.call_by({}), std::string{bearer_token(request).value()});
+  const auto order = co_await context.market.orders.get(link.id, context.deadline());
+  const Order::State& state = *order.state;
   // An order that a restore has lost does not know its link, and has no tickets to protect.
-  if (!state.is_lost && (!state.guest || state.guest->link_at != link->epoch))
+  if (!state.is_lost && (!state.guest || state.guest->link_at != link.epoch))
     co_return tl::unexpected{not_authorized()};
-  if (state.buyer != guest_of(link->id))
+  if (state.buyer != guest_of(link.id))
     co_return tl::unexpected{error_response(
         401, code::order_has_account, "This order was added to an account. Sign in to see it")};
   co_return Session{state.buyer, std::nullopt, std::nullopt};
 }
 
-asio::awaitable<tl::expected<Session, Response>> visitor_session(Context& context,
-                                                                 const Request& request) {
+RouteTask<Session> visitor_session(Context& context, const Request& request) {
   const auto visitor =
       read_signed_id(context.options.auth.key, TokenKind::visitor, bearer_token(request).value());
   if (!visitor || context.market.now() >= visitor->epoch + visitor_token_ms)
@@ -82,12 +106,9 @@ asio::awaitable<tl::expected<Session, Response>> visitor_session(Context& contex
   co_return Session{user, std::nullopt, std::nullopt};
 }
 
-asio::awaitable<tl::expected<Principal, Response>> guest_caller(Context& context,
-                                                                const Request& request) {
-  auto asking = guest_session(context, request);
-  const auto session = co_await std::move(asking);
-  if (!session) co_return tl::unexpected{session.error()};
-  co_return Principal{session->user};
+RouteTask<Principal> guest_caller(Context& context, const Request& request) {
+  const auto session = co_await guest_session(context, request);
+  co_return Principal{session.user};
 }
 
 }  // namespace
@@ -100,48 +121,37 @@ std::vector<AccountKey> accounts_of(const Session& session) {
   return keys_of(session.user, names);
 }
 
-asio::awaitable<Answered<std::optional<Session>>> current_session(Context& context,
-                                                                  const Request& request) {
+Task<std::optional<Session>> current_session(Context& context, const Request& request) {
   auto session = context.claimed_session(request);
   SessionVersions& versions = *context.session_versions;
-  if (!session || !versions.is_on()) co_return session;
-  const TimeMs began = context.steady_now();
-  auto version = versions.find(session->user, began);
-  if (!version) {
-    if (versions.has_ended(session->user, session->version)) co_return std::optional<Session>{};
-    auto looking = look_up_version(context, *session);
-    const auto looked_up = co_await std::move(looking);
-    if (!looked_up) co_return tl::unexpected{looked_up.error()};
-    versions.learn(session->user, *looked_up, began - lag_ms_max(versions));
-    version = *looked_up;
+  if (session && versions.is_on()) {
+    const TimeMs began = context.steady_now();
+    const auto version = versions.find(session->user, began);
+    if (!version && !versions.has_ended(session->user, session->version))
+      return looked_up_session(context.call_by({}), context.session_versions, *std::move(session),
+                               began);
+    if (!version || session->version < *version) session.reset();
   }
-  if (session->version < *version) co_return std::optional<Session>{};
-  co_return session;
+  return answered<std::optional<Session>>(std::move(session));
 }
 
-asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
-                                                           const Request& request) {
-  auto asking = current_session(context, request);
-  auto session = co_await std::move(asking);
-  if (!session) co_return tl::unexpected{problem(session.error())};
-  if (!*session) co_return tl::unexpected{not_authorized()};
-  co_return **std::move(session);
+RouteTask<Session> signed_in(Context& context, const Request& request) {
+  auto session = co_await current_session(context, request);
+  if (!session) co_return tl::unexpected{not_authorized()};
+  co_return *std::move(session);
 }
 
-asio::awaitable<tl::expected<Session, Response>> user_or_guest(Context& context,
-                                                               const Request& request) {
+RouteTask<Session> user_or_guest(Context& context, const Request& request) {
   return bears(request, TokenKind::guest) ? guest_session(context, request)
                                           : signed_in(context, request);
 }
 
-asio::awaitable<tl::expected<Session, Response>> user_or_visitor(Context& context,
-                                                                 const Request& request) {
+RouteTask<Session> user_or_visitor(Context& context, const Request& request) {
   return bears(request, TokenKind::visitor) ? visitor_session(context, request)
                                             : signed_in(context, request);
 }
 
-asio::awaitable<tl::expected<Principal, Response>> any_caller(Context& context,
-                                                              const Request& request) {
+RouteTask<Principal> any_caller(Context& context, const Request& request) {
   return bears(request, TokenKind::guest) ? guest_caller(context, request)
                                           : caller_or_operator(context, request);
 }
@@ -153,42 +163,27 @@ bool has_signed_credentials(const Context& context, const Request& request) {
          session_of(context.options.auth, request, context.market.now()).has_value();
 }
 
-asio::awaitable<tl::expected<Principal, Response>> user_or_key(Context& context,
-                                                               const Request& request) {
-  if (const auto token = bearer_token(request); token && is_api_key(*token)) {
-    auto reading = result_of(holder_of_api_key(context.call_by({}), std::string{*token}));
-    auto holder = co_await std::move(reading);
-    if (!holder) co_return tl::unexpected{problem(holder.error())};
-    co_return *std::move(holder);
-  }
-  auto asking = signed_in(context, request);
-  const auto session = co_await std::move(asking);
-  if (!session) co_return tl::unexpected{session.error()};
-  co_return Principal{session->user};
+RouteTask<Principal> user_or_key(Context& context, const Request& request) {
+  if (const auto token = bearer_token(request); token && is_api_key(*token))
+    co_return co_await holder_of_api_key(context.call_by({}), std::string{*token});
+  const auto session = co_await signed_in(context, request);
+  co_return Principal{session.user};
 }
 
-asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(Context& context,
-                                                                      const Request& request) {
+RouteTask<Principal> caller_or_operator(Context& context, const Request& request) {
   if (is_operator(context.options.auth, request)) co_return Principal::the_operator();
-  auto asking = user_or_key(context, request);
-  co_return co_await std::move(asking);
+  co_return co_await user_or_key(context, request);
 }
 
-asio::awaitable<Answered<std::monostate>> end_sessions(Context& context, Session session) {
-  if (!context.session_versions->is_on()) co_return std::monostate{};
-  for (const auto& name : accounts_of(session)) {
-    Account::Command command = Account::SignOut{session.user, session.version};
-    const TimeMs began = context.steady_now();
-    auto asking =
-        ask<Account>(context.market.accounts, name, std::move(command), context.ask_options());
-    const auto account = co_await std::move(asking);
-    if (account) {
-      context.session_versions->learn(session.user, account->state->session_version, began);
-      co_return std::monostate{};
-    }
-    if (!is(account.error(), Rejection::not_found)) co_return tl::unexpected{account.error()};
-  }
-  co_return std::monostate{};
+Task<> end_sessions(Context& context, Session session) {
+  return sign_out_of_account(context.call_by({}), context.session_versions,
+                             context.services.steady_now_ms, std::move(session));
+}
+
+Task<Seen<Account>> learning_session_version(const Context& context, UserId user,
+                                             Task<Seen<Account>> change) {
+  return learn_version_after(std::move(change), context.session_versions, std::move(user),
+                             context.steady_now());
 }
 
 std::function<bool()> end_of_session(const Context& context, const Session& session) {
@@ -199,9 +194,9 @@ std::function<bool()> end_of_session(const Context& context, const Session& sess
     const auto& known = context.session_versions;
     const DurationMs lag_ms = lag_ms_max(*known);
     for (const AccountKey& name : accounts_of(session))
-      context.market.accounts.get_recent(
-          name, lag_ms, context.deadline(),
-          [known, as_of = context.steady_now() - lag_ms](const Answered<Seen<Account>>& account) {
+      context.market.accounts.get_recent(name, lag_ms, context.deadline())
+          .start([known,
+                  as_of = context.steady_now() - lag_ms](const Answered<Seen<Account>>& account) {
             if (account) known->learn(account->state->user, account->state->session_version, as_of);
           });
   });

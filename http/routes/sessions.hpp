@@ -2,11 +2,8 @@
 // look-up of an account counts for some seconds, so an account may live on another node.
 #pragma once
 
-#include <tl/expected.hpp>
-
 #include "actors/market/domain/accounts/account.hpp"
 #include "http/routes/context.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
@@ -14,20 +11,16 @@ namespace usher::http {
 [[nodiscard]] std::vector<AccountKey> accounts_of(const Session& session);
 
 // nullopt: nobody. A failure: nobody knows, as the account can't be asked.
-[[nodiscard]] asio::awaitable<Answered<std::optional<Session>>> current_session(
-    Context& context, const Request& request);
+Task<std::optional<Session>> current_session(Context& context, const Request& request);
 
 // Of whoever must be somebody; else 401, or 503 when nobody knows.
-[[nodiscard]] asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
-                                                                         const Request& request);
+RouteTask<Session> signed_in(Context& context, const Request& request);
 
 // Like signed_in(), or the guest whose order's token is the bearer token. A guest owns that order
 // and nothing else.
-[[nodiscard]] asio::awaitable<tl::expected<Session, Response>> user_or_guest(
-    Context& context, const Request& request);
+RouteTask<Session> user_or_guest(Context& context, const Request& request);
 // Like signed_in(), or a visitor's token.
-[[nodiscard]] asio::awaitable<tl::expected<Session, Response>> user_or_visitor(
-    Context& context, const Request& request);
+RouteTask<Session> user_or_visitor(Context& context, const Request& request);
 inline constexpr DurationMs visitor_token_ms = DurationMs{2} * 86'400'000;
 
 // Whether the shop has signed the request's session or API key, which may have been revoked, or it
@@ -35,20 +28,20 @@ inline constexpr DurationMs visitor_token_ms = DurationMs{2} * 86'400'000;
 [[nodiscard]] bool has_signed_credentials(const Context& context, const Request& request);
 
 // Like signed_in(), or an organisation's API key.
-[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> user_or_key(
-    Context& context, const Request& request);
+RouteTask<Principal> user_or_key(Context& context, const Request& request);
 // The same, or the operator.
-[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(
-    Context& context, const Request& request);
+RouteTask<Principal> caller_or_operator(Context& context, const Request& request);
 
 // The same, or a guest.
-[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> any_caller(Context& context,
-                                                                            const Request& request);
+RouteTask<Principal> any_caller(Context& context, const Request& request);
 
 // Ends the session and all others of its account. Who has none (its id was only ever signed for)
 // stays: there is nothing that could say so.
-[[nodiscard]] asio::awaitable<Answered<std::monostate>> end_sessions(Context& context,
-                                                                     Session session);
+Task<> end_sessions(Context& context, Session session);
+
+// Runs a change of the user's account, and tells this node the session version that results.
+Task<Seen<Account>> learning_session_version(const Context& context, UserId user,
+                                             Task<Seen<Account>> change);
 
 // For a stream that this session opens: whether it has ended since.
 [[nodiscard]] std::function<bool()> end_of_session(const Context& context, const Session& session);

@@ -69,7 +69,8 @@ TEST_CASE("what is made under a key has no more time for its second step than fo
   test::FakeMarket market;
   const TimeMs began = market.clock;
   market.meanwhile = [&] { market.clock = began - hour_ms; };
-  offer_ticket(market, {seller, "T", Money{2000}}, {OnceKey{}, began + 5'000}, [](const auto&) {});
+  offer_ticket(market, {seller, "T", Money{2000}}, {OnceKey{}, began + 5'000})
+      .start([](const auto&) {});
   CHECK(market.deadlines == std::vector{began + 5'000, began - hour_ms + 5'000});
 }
 
@@ -109,9 +110,7 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
     clock->advance_ms(-back_ms);
     TestNode node{options, disk, clock, 0, std::make_unique<BooksGateway>(books)};
     // The operator sees it all the while.
-    const auto unsettled = node.wait<Page<UnsettledRow>>([&](auto done) {
-      node.market().orders.unsettled({10, {}}, done);
-    });
+    const auto unsettled = node.wait(node.market().orders.unsettled({10, {}}));
     REQUIRE(unsettled);
     CHECK(unsettled->rows.size() == 1);
     CHECK(node.eventually([&] {

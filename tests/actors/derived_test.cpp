@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <future>
 #include <thread>
 #include <tuple>
 #include <vector>
@@ -43,12 +42,9 @@ Shown shown_by(TestNode& node) {
   page.limit = 100;
   TicketSearch search;
   search.page = page;
-  const auto sale = node.wait<Page<TicketRow>>(
-      [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
-  const auto owned = node.wait<Page<TicketRow>>(
-      [&](auto done) { node.market().tickets.tickets_of(seller, page, done); });
-  const auto bought = node.wait<Page<OrderRow>>(
-      [&](auto done) { node.market().orders.orders_of(bob, page, done); });
+  const auto sale = node.wait(node.market().tickets.tickets_for_sale(search));
+  const auto owned = node.wait(node.market().tickets.tickets_of(seller, page));
+  const auto bought = node.wait(node.market().orders.orders_of(bob, page));
   REQUIRE((sale && owned && bought));
   for (const auto& row : sale->rows)
     shown.for_sale.emplace_back(row.state.listing.price.minor, row.version);
@@ -159,11 +155,8 @@ std::optional<std::string> of_another_form(std::string_view value) {
 void offer_at_once(TestNode& node, int tickets) {
   std::atomic<int> offered{0};
   for (int i = 0; i < tickets; ++i)
-    node.market().tickets.ask(
-        node.market().ids.new_ticket_id(),
-        Ticket::Command{Ticket::Create{{seller, "Concert", Money{1}}}},
-        AskOptions{node.market().now() + patience_ms, {}},
-        [&](const Answered<Seen<Ticket>>& answer) { offered += answer ? 1 : 0; });
+    node.ask_task(node.market().ids.new_ticket_id(), Ticket::Create{{seller, "Concert", Money{1}}})
+        .start([&](const Answered<Seen<Ticket>>& answer) { offered += answer ? 1 : 0; });
   REQUIRE(node.eventually([&] { return offered == tickets; }));
 }
 
@@ -273,10 +266,8 @@ TEST_CASE("given a node that has only the first parts of copies") {
 }
 
 Treasury::State treasury_of(TestNode& node) {
-  std::promise<Answered<Seen<Treasury>>> read;
-  node.market().ledger.treasury(node.market().now() + quarter_hour_ms,
-                                [&](auto answer) { read.set_value(std::move(answer)); });
-  return *read.get_future().get().value().state;
+  const TimeMs deadline = node.market().now() + quarter_hour_ms;
+  return *node.wait(node.market().ledger.treasury(deadline)).value().state;
 }
 
 std::optional<TimeMs> restored_at(TestNode& node) { return treasury_of(node).restored_at; }
@@ -528,8 +519,7 @@ TEST_CASE("titles that take long to compare end a page of a search sooner") {
     TicketSearch search;
     search.text = "opera";
     search.page.limit = 20;
-    const auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
+    const auto page = node.wait(node.market().tickets.tickets_for_sale(search));
     CHECK(page.value().next.has_value() == (letter != "a"));
   }
 }

@@ -109,12 +109,18 @@ TEST_CASE("a crowd that asks for lists holds up neither expiry nor anybody's com
   constexpr int crowd = 50;
   TicketSearch search;
   search.page.client = "crowd";
-  for (int i = 0; i < crowd; ++i)
-    node.market().tickets.tickets_for_sale(search, [&, gone_on](Answered<Page<TicketRow>> page) {
+  for (int i = 0; i < crowd; ++i) {
+    const auto list = [&] {
+      // If the first is made again, its earlier try must have left the queue.
+      if (i == 0) REQUIRE(node.eventually([&] { return node.gauges().reader_queue == 0; }));
+      return node.market().tickets.tickets_for_sale(search);
+    };
+    start_off_thread(list, [&, gone_on](Answered<Page<TicketRow>> page) {
       if (!page) ++refused;
       if (page) gone_on.wait();
       ++answered;
     });
+  }
   CHECK(node.eventually([&] { return refused == crowd - 3; }));  // one runs, two wait
   clock->advance_ms(61'000);
   CHECK(node.eventually([&] {
@@ -141,11 +147,12 @@ TEST_CASE("whoever asks more waits for himself: another client's list is next") 
   const auto ask = [&](const std::string& client) {
     TicketSearch search;
     search.page.client = client;
-    node.market().tickets.tickets_for_sale(search, [&, client, gone_on](Answered<Page<TicketRow>>) {
-      gone_on.wait();
-      const std::lock_guard lock{mutex};
-      order.push_back(client);
-    });
+    start_off_thread([&] { return node.market().tickets.tickets_for_sale(search); },
+                     [&, client, gone_on](Answered<Page<TicketRow>>) {
+                       gone_on.wait();
+                       const std::lock_guard lock{mutex};
+                       order.push_back(client);
+                     });
   };
   for (int i = 0; i < 100; ++i) ask("crowd");
   ask("visitor");
@@ -172,13 +179,13 @@ TEST_CASE("nobody waits for a list for longer than anybody would wait for a page
   TicketSearch search;
   search.page.client = "office";
   for (int i = 0; i < 3; ++i)
-    node.market().tickets.tickets_for_sale(search,
-                                           [&, gone_on](const Answered<Page<TicketRow>>& page) {
-                                             gone_on.wait();
-                                             if (!page && page.error().retry_after_ms > 120)
-                                               is_told_to_wait_longer = true;
-                                             ++(page ? shown : refused);
-                                           });
+    start_off_thread([&] { return node.market().tickets.tickets_for_sale(search); },
+                     [&, gone_on](const Answered<Page<TicketRow>>& page) {
+                       gone_on.wait();
+                       if (!page && page.error().retry_after_ms > 120)
+                         is_told_to_wait_longer = true;
+                       ++(page ? shown : refused);
+                     });
   CHECK(node.eventually([&] { return node.gauges().reader_queue == 3; }));
   std::this_thread::sleep_for(std::chrono::milliseconds{150});  // the first one takes so long
   go_on.set_value();
@@ -198,12 +205,12 @@ TEST_CASE("whoever has many passwords hashed waits for himself, too") {
   std::mutex mutex;
   Names order;
   const auto sign_up = [&](const std::string& client) {
-    node.market().passwords.hash_password(client, "secret",
-                                          [&, client, gone_on](Answered<std::string>) {
-                                            gone_on.wait();
-                                            const std::lock_guard lock{mutex};
-                                            order.push_back(client);
-                                          });
+    start_off_thread([&] { return node.market().passwords.hash_password(client, "secret"); },
+                     [&, client, gone_on](Answered<std::string>) {
+                       gone_on.wait();
+                       const std::lock_guard lock{mutex};
+                       order.push_back(client);
+                     });
   };
   for (int i = 0; i < 50; ++i) sign_up("crowd");
   sign_up("visitor");
@@ -226,11 +233,11 @@ TEST_CASE("whoever was let in by a wrong estimate is refused when he has waited 
   const auto gone_on = go_on.get_future().share();
   std::atomic<int> made{0}, refused{0};
   const auto sign_up = [&] {
-    node.market().passwords.hash_password("crowd", "secret",
-                                          [&, gone_on](const Answered<std::string>& hash) {
-                                            gone_on.wait();
-                                            ++(hash ? made : refused);
-                                          });
+    start_off_thread([&] { return node.market().passwords.hash_password("crowd", "secret"); },
+                     [&, gone_on](const Answered<std::string>& hash) {
+                       gone_on.wait();
+                       ++(hash ? made : refused);
+                     });
   };
   for (int i = 0; i < 3; ++i) sign_up();
   CHECK(node.eventually([&] { return node.gauges().password_queue == 3; }));

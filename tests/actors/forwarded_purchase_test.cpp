@@ -101,30 +101,27 @@ struct Shops {
   }
 
   // What is heard, of which there is one when everybody had his turns.
-  template <class T, class Start>
-  std::shared_ptr<std::vector<Answered<T>>> hear(Start start) {
+  template <class T>
+  std::shared_ptr<std::vector<Answered<T>>> hear(Task<T> task) {
     auto heard = std::make_shared<std::vector<Answered<T>>>();
-    start(Callback<T>{[heard](Answered<T> answer) { heard->push_back(std::move(answer)); }});
+    std::move(task).start([heard](Answered<T> answer) { heard->push_back(std::move(answer)); });
     turns.run();
     return heard;
   }
-  template <class T, class Start>
-  Answered<T> answer(Start start) {
-    const auto heard = hear<T>(std::move(start));
+  template <class T>
+  Answered<T> answer(Task<T> task) {
+    const auto heard = hear(std::move(task));
     REQUIRE(heard->size() == 1);
     return heard->front();
   }
   template <class A>
   Answered<Seen<A>> ask(std::size_t door, typename A::Key id, typename A::Command command) {
-    return answer<Seen<A>>([&](auto done) {
-      service_for(market(door), id)
-          .ask(id, std::move(command), AskOptions{deadline(), {}}, std::move(done));
-    });
+    return answer(
+        service_for(market(door), id).ask(id, std::move(command), AskOptions{deadline(), {}}));
   }
   template <class A>
   Answered<Seen<A>> get(std::size_t door, typename A::Key id) {
-    return answer<Seen<A>>(
-        [&](auto done) { service_for(market(door), id).get(id, deadline(), std::move(done)); });
+    return answer(service_for(market(door), id).get(id, deadline()));
   }
   TicketId offer(std::size_t door) {
     const auto ticket = market(door).ids.new_ticket_id();
@@ -132,16 +129,11 @@ struct Shops {
     return ticket;
   }
   Answered<Reservation> reserve(std::size_t door, TicketId ticket) {
-    return answer<Reservation>([&](auto done) {
-      reserve_ticket(market(door), ticket, bob, quarter_hour_ms, {{}, deadline()}, std::move(done));
-    });
+    return answer(reserve_ticket(market(door), ticket, bob, quarter_hour_ms, {{}, deadline()}));
   }
   auto pay(std::size_t door, OrderId order) {
-    return hear<Seen<Order>>([&](auto done) {
-      const auto payment = market(door).ids.new_payment_id(order.slot());
-      market(door).orders.pay(order, {payment, bob, "tok"}, AskOptions{deadline(), {}},
-                              std::move(done));
-    });
+    const auto payment = market(door).ids.new_payment_id(order.slot());
+    return hear(market(door).orders.pay(order, {payment, bob, "tok"}, AskOptions{deadline(), {}}));
   }
   std::size_t live_orders() const {
     std::size_t live = 0;
@@ -230,11 +222,13 @@ TEST_CASE("200 orders of one buyer through three nodes at once never exceed the 
     for (std::size_t i = 0; i < tickets.size(); ++i) {
       Market& market = shops.market(i);
       const auto id = market.ids.new_order_id(tickets[i].slot());
-      market.tickets.ask(tickets[i], Ticket::Reserve{id, bob, quarter_hour_ms},
-                         AskOptions{shops.deadline(), {}}, [&](Answered<Seen<Ticket>> answer) {
-                           if (answer) ++reserved;
-                           if (is_rejected(answer, Rejection::too_many_reservations)) ++too_many;
-                         });
+      market.tickets
+          .ask(tickets[i], Ticket::Reserve{id, bob, quarter_hour_ms},
+               AskOptions{shops.deadline(), {}})
+          .start([&](Answered<Seen<Ticket>> answer) {
+            if (answer) ++reserved;
+            if (is_rejected(answer, Rejection::too_many_reservations)) ++too_many;
+          });
     }
     shops.turns.run();
     CHECK(reserved == (storm == 0 ? live_max : 0));
@@ -270,9 +264,8 @@ TEST_CASE("whoever cancels is told so when the node that counts his orders has h
   shops.links.weather([](const Parcel& parcel) {
     return parcel.to == 1 ? MemoryLinks::Fate::waits : MemoryLinks::Fate::arrives;
   });
-  const auto cancelled = shops.hear<Seen<Order>>([&](auto done) {
-    shops.market(1).orders.ask(order, Order::Cancel{bob}, AskOptions{shops.deadline(), {}}, done);
-  });
+  const auto cancelled = shops.hear(
+      shops.market(1).orders.ask(order, Order::Cancel{bob}, AskOptions{shops.deadline(), {}}));
   CHECK(cancelled->empty());
   shops.links.weather({});
   shops.links.release();
@@ -355,9 +348,7 @@ TEST_CASE("an account is read at any node while that is known to lag little, els
   REQUIRE(shops.ask<Account>(0, name, Account::SignUp{bob, name.text, "hash"}));
   constexpr DurationMs lag_ms = 200;
   const auto recent = [&] {
-    return shops.answer<Seen<Account>>([&](auto done) {
-      shops.market(1).accounts.get_recent(name, lag_ms, shops.deadline(), done);
-    });
+    return shops.answer(shops.market(1).accounts.get_recent(name, lag_ms, shops.deadline()));
   };
   CHECK(is_rejected(recent(), Rejection::not_found));  // here no journal has what another leads
   hears_others = false;

@@ -20,13 +20,12 @@ TEST_CASE("of writes that are based on one version one is accepted, however they
   for (int round = 0; round < 100; ++round) {
     std::atomic<int> left{5}, accepted{0}, stale{0};
     const auto edit = [&](std::optional<Version> based_on, int price) {
-      node.market().tickets.ask(id, Ticket::Edit{seller, "T", Money{price}},
-                                AskOptions{node.market().now() + patience_ms, based_on},
-                                [&](Answered<Seen<Ticket>> answer) {
-                                  accepted += answer.has_value();
-                                  stale += rejection_of(answer) == Rejection::stale_version;
-                                  --left;
-                                });
+      node.ask_task(id, Ticket::Edit{seller, "T", Money{price}}, based_on)
+          .start([&](Answered<Seen<Ticket>> answer) {
+            accepted += answer.has_value();
+            stale += rejection_of(answer) == Rejection::stale_version;
+            --left;
+          });
     };
     // While the first one is appended the others wait, and are decided as one batch.
     edit(std::nullopt, 1'000 + round);

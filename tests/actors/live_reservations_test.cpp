@@ -344,17 +344,16 @@ TEST_CASE(
     std::atomic<int> left{static_cast<int>(tickets.size())};
     for (const auto& ticket : tickets) {
       const auto id = node.market().ids.new_order_id(ticket.slot());
-      node.market().tickets.ask(ticket, Ticket::Reserve{id, bob, 60'000},
-                                AskOptions{node.market().now() + patience_ms, {}},
-                                [&](Answered<Seen<Ticket>> answer) {
-                                  if (answer)
-                                    ++granted;
-                                  else if (rejection_of(answer) == Rejection::too_many_reservations)
-                                    ++too_many;
-                                  else
-                                    ++others;
-                                  --left;
-                                });
+      node.ask_task(ticket, Ticket::Reserve{id, bob, 60'000})
+          .start([&](Answered<Seen<Ticket>> answer) {
+            if (answer)
+              ++granted;
+            else if (rejection_of(answer) == Rejection::too_many_reservations)
+              ++too_many;
+            else
+              ++others;
+            --left;
+          });
     }
     REQUIRE(node.eventually([&] { return left == 0; }));
     CHECK(live_now(node) == live_max);

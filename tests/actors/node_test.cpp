@@ -124,16 +124,14 @@ TEST_CASE("whoever is answered that an order is off finds its ticket for sale") 
   for (int round = 0; round < rounds; ++round) {
     const auto order = reserve(node, ticket);
     const auto next = node.market().ids.new_order_id(ticket.slot());
-    const auto reserved = node.wait<Seen<Ticket>>([&](auto done) {
+    const auto reserved = node.wait(from_callback<Seen<Ticket>>([&](auto done) {
       // From within the answer: nothing can be sooner.
-      node.market().orders.ask(
-          order, Order::Cancel{bob}, AskOptions{node.market().now() + patience_ms, {}},
-          [&node, ticket, next, done](Answered<Seen<Order>> cancelled) {
+      node.ask_task(order, Order::Cancel{bob})
+          .start([&node, ticket, next, done](Answered<Seen<Order>> cancelled) {
             REQUIRE(cancelled);
-            node.market().tickets.ask(ticket, Ticket::Reserve{next, eve, quarter_hour_ms},
-                                      AskOptions{node.market().now() + patience_ms, {}}, done);
+            node.ask_task(ticket, Ticket::Reserve{next, eve, quarter_hour_ms}).start(done);
           });
-    });
+    }));
     REQUIRE(reserved);
     REQUIRE(node.ask(next, Order::Cancel{eve}));
   }
@@ -182,12 +180,10 @@ TEST_CASE("two hundred buyers at once: one gets the ticket") {
   std::atomic<int> won{0}, lost{0};
   constexpr int buyers = 200;
   for (int i = 0; i < buyers; ++i) {
-    node.market().tickets.ask(ticket,
-                              Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()),
-                                              {"buyer" + std::to_string(i)},
-                                              quarter_hour_ms},
-                              AskOptions{node.market().now() + patience_ms, {}},
-                              [&](Answered<Seen<Ticket>> answer) { ++(answer ? won : lost); });
+    node.ask_task(ticket, Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()),
+                                          {"buyer" + std::to_string(i)},
+                                          quarter_hour_ms})
+        .start([&](Answered<Seen<Ticket>> answer) { ++(answer ? won : lost); });
   }
   REQUIRE(node.eventually([&] { return won + lost == buyers; }));
   CHECK(won == 1);
@@ -199,12 +195,11 @@ TEST_CASE("commands that wait for one ticket are decided in order and appended t
   constexpr int edits = 2'000;
   std::atomic<int> done{0};
   for (int i = 0; i < edits; ++i)
-    node.market().tickets.ask(ticket, Ticket::Edit{seller, "Concert", Money{i + 1}},
-                              AskOptions{node.market().now() + patience_ms, {}},
-                              [&](Answered<Seen<Ticket>> answer) {
-                                CHECK(answer.has_value());
-                                ++done;
-                              });
+    node.ask_task(ticket, Ticket::Edit{seller, "Concert", Money{i + 1}})
+        .start([&](Answered<Seen<Ticket>> answer) {
+          CHECK(answer.has_value());
+          ++done;
+        });
   REQUIRE(node.eventually([&] { return done == edits; }));
   const auto seen = node.get(ticket);
   CHECK(seen->version == edits + 1);
@@ -245,20 +240,18 @@ TEST_CASE("the limit of aggregates in memory holds on a slow disk, and so does t
     std::vector<TicketId> tickets;
     for (int i = 0; i < wanted; ++i) tickets.push_back(node.market().ids.new_ticket_id());
     for (const auto& ticket : tickets)
-      node.market().tickets.ask(ticket, Ticket::Create{{seller, "Concert", Money{1}}},
-                                AskOptions{node.market().now() + patience_ms, {}},
-                                [&](Answered<Seen<Ticket>> answer) {
-                                  CHECK(answer.has_value());
-                                  ++done;
-                                });
+      node.ask_task(ticket, Ticket::Create{{seller, "Concert", Money{1}}})
+          .start([&](Answered<Seen<Ticket>> answer) {
+            CHECK(answer.has_value());
+            ++done;
+          });
     REQUIRE(node.eventually([&] { return done == wanted; }));
     CHECK(most > 32);
     CHECK(most <= 64);
     // While some of them are on their way out.
     for (const auto& ticket : tickets)
-      node.market().tickets.ask(ticket, Ticket::Edit{seller, "Opera", Money{2}},
-                                AskOptions{node.market().now() + patience_ms, {}},
-                                [&](Answered<Seen<Ticket>>) { ++done; });
+      node.ask_task(ticket, Ticket::Edit{seller, "Opera", Money{2}})
+          .start([&](Answered<Seen<Ticket>>) { ++done; });
     CHECK(node.stop());
     CHECK(done == 2 * wanted);
     CHECK(most <= 64);
@@ -274,17 +267,18 @@ TEST_CASE("a buyer who waits hears the outcome though the order is told to leave
   const auto order = reserve(node, sell(node));
   std::atomic<bool> is_answered{false};
   Answered<Seen<Order>> paid = tl::unexpected(Refusal{Failure::unknown, 0, {}});
-  node.market().orders.pay(order, {node.market().ids.new_payment_id(order.slot()), bob, "tok_slow"},
-                           AskOptions{node.market().now() + patience_ms, {}},
-                           [&](Answered<Seen<Order>> answer) {
-                             paid = std::move(answer);
-                             is_answered = true;
-                           });
+  node.market()
+      .orders
+      .pay(order, {node.market().ids.new_payment_id(order.slot()), bob, "tok_slow"},
+           AskOptions{node.market().now() + patience_ms, {}})
+      .start([&](Answered<Seen<Order>> answer) {
+        paid = std::move(answer);
+        is_answered = true;
+      });
   std::atomic<int> crowd{0};
   for (int i = 0; i < 100; ++i)
-    node.market().tickets.ask(
-        node.market().ids.new_ticket_id(), Ticket::Create{{seller, "Concert", Money{1}}},
-        AskOptions{node.market().now() + patience_ms, {}}, [&](Answered<Seen<Ticket>> answer) {
+    node.ask_task(node.market().ids.new_ticket_id(), Ticket::Create{{seller, "Concert", Money{1}}})
+        .start([&](Answered<Seen<Ticket>> answer) {
           CHECK(answer.has_value());
           ++crowd;
         });
@@ -296,10 +290,8 @@ TEST_CASE("a buyer who waits hears the outcome though the order is told to leave
 TEST_CASE("a command whose deadline has passed is not executed") {
   TestNode node;
   const auto ticket = sell(node);
-  const auto late = node.wait<Seen<Ticket>>([&](auto done) {
-    node.market().tickets.ask(ticket, Ticket::Edit{seller, "Late", Money{1}},
-                              AskOptions{node.market().now() - 1, {}}, done);
-  });
+  const auto late = node.wait(node.market().tickets.ask(
+      ticket, Ticket::Edit{seller, "Late", Money{1}}, AskOptions{node.market().now() - 1, {}}));
   REQUIRE_FALSE(late);
   CHECK(std::get<Failure>(late.error().why) == Failure::timed_out);
   CHECK(node.get(ticket)->version == 1);
@@ -337,8 +329,7 @@ TEST_CASE("lists show what was answered: for sale, mine, my orders, by time and 
     node.clock().advance_ms(1'000);
   }
   auto prices = [&](TicketSearch search) {
-    auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
+    auto page = node.wait(node.market().tickets.tickets_for_sale(search));
     REQUIRE(page);
     std::vector<std::int64_t> out;
     for (const auto& row : page->rows) out.push_back(row.state.listing.price.minor);
@@ -353,16 +344,12 @@ TEST_CASE("lists show what was answered: for sale, mine, my orders, by time and 
 
   const auto order = reserve(node, tickets[1]);
   CHECK(prices({}) == Prices{300, 200});
-  const auto mine = node.wait<Page<TicketRow>>(
-      [&](auto done) { node.market().tickets.tickets_of(seller, {}, done); });
+  const auto mine = node.wait(node.market().tickets.tickets_of(seller, {}));
   CHECK(mine->rows.size() == 3);
-  const auto orders =
-      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders.orders_of(bob, {}, done); });
+  const auto orders = node.wait(node.market().orders.orders_of(bob, {}));
   REQUIRE(orders->rows.size() == 1);
   CHECK(orders->rows[0].id == order);
-  const auto history = node.wait<std::vector<HistoryEntry<Ticket>>>([&](auto done) {
-    node.market().tickets.history(tickets[1], {0, 10}, done);
-  });
+  const auto history = node.wait(node.market().tickets.history(tickets[1], {0, 10}));
   CHECK(history->size() == 2);
 }
 
@@ -376,10 +363,8 @@ TEST_CASE("what is made one after the other is listed in this order, also within
   for (int i = 0; i < 20; ++i) tickets.push_back(sell(node));
   for (const auto& ticket : tickets) orders.push_back(reserve(node, ticket));
   const PageRequest all{.limit = 100, .after = {}};
-  const auto sold = node.wait<Page<TicketRow>>(
-      [&](auto done) { node.market().tickets.tickets_of(seller, all, done); });
-  const auto bought =
-      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders.orders_of(bob, all, done); });
+  const auto sold = node.wait(node.market().tickets.tickets_of(seller, all));
+  const auto bought = node.wait(node.market().orders.orders_of(bob, all));
   REQUIRE(sold->rows.size() == tickets.size());
   REQUIRE(bought->rows.size() == orders.size());
   for (std::size_t i = 0; i < tickets.size(); ++i) {
@@ -397,8 +382,7 @@ TEST_CASE("pages follow each other by cursor without a gap or a repeat") {
   search.page.limit = 10;
   int pages = 0;
   do {
-    auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
+    auto page = node.wait(node.market().tickets.tickets_for_sale(search));
     REQUIRE(page);
     for (const auto& row : page->rows) CHECK(seen.insert(row.id).second);
     search.page.after = page->next;
@@ -412,24 +396,20 @@ TEST_CASE("an e-mail signs up once, also when it does so at once") {
   TestNode node;
   std::atomic<int> won{0}, lost{0};
   for (int i = 0; i < 20; ++i)
-    node.market().accounts.ask(Email{"a@b.co"},
-                               Account::SignUp{{"u" + std::to_string(i)}, "a@b.co", "scrypt$..."},
-                               AskOptions{node.market().now() + patience_ms, {}},
-                               [&](Answered<Seen<Account>> answer) { ++(answer ? won : lost); });
+    node.ask_task(Email{"a@b.co"},
+                  Account::SignUp{{"u" + std::to_string(i)}, "a@b.co", "scrypt$..."})
+        .start([&](Answered<Seen<Account>> answer) { ++(answer ? won : lost); });
   REQUIRE(node.eventually([&] { return won + lost == 20; }));
   CHECK(won == 1);
 }
 
 TEST_CASE("passwords are verified against their hash, and an empty hash never matches") {
   TestNode node;
-  const auto hash = node.wait<std::string>(
-      [&](auto done) { node.market().passwords.hash_password("", "secret", done); });
+  const auto hash = node.wait(node.market().passwords.hash_password("", "secret"));
   REQUIRE(hash);
   auto matches = [&](std::string password, std::string against) {
-    return *node.wait<bool>([&](auto done) {
-      node.market().passwords.verify_password(
-          "", password, against, [] { return true; }, done);
-    });
+    return *node.wait(
+        node.market().passwords.verify_password("", password, against, [] { return true; }));
   };
   CHECK(matches("secret", *hash));
   CHECK_FALSE(matches("Secret", *hash));

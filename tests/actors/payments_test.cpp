@@ -680,8 +680,7 @@ TEST_CASE("unsettled payments are listed, the oldest first, page by page") {
     shop.start(orders.back());
   }
   const auto page_of = [&](PageRequest request) {
-    return shop.node.wait<Page<UnsettledRow>>(
-        [&](auto done) { shop.node.market().orders.unsettled(std::move(request), done); });
+    return shop.node.wait(shop.node.market().orders.unsettled(std::move(request)));
   };
   std::vector<OrderId> listed;
   PageRequest request{2, std::nullopt};
@@ -702,8 +701,9 @@ TEST_CASE("a callback that throws ends no actor") {
   Script script;
   Shop shop{script};
   shop.reserve();
-  shop.node.market().tickets.get(shop.ticket, shop.node.market().now() + patience_ms,
-                                 [](const Answered<Seen<Ticket>>&) { throw std::bad_alloc{}; });
+  Market& market = shop.node.market();
+  start_off_thread([&] { return market.tickets.get(shop.ticket, market.now() + patience_ms); },
+                   [](const Answered<Seen<Ticket>>&) { throw std::bad_alloc{}; });
   REQUIRE(shop.node.eventually([&] { return shop.node.gauges().failures == 1; }));
   CHECK(shop.node.get(shop.ticket).has_value());
   CHECK(shop.node.gauges().asks_in_flight == 0);

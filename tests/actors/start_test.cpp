@@ -93,11 +93,12 @@ TEST_CASE("a node that is wired and not started does nothing, refuses asks, and 
   turns.pass(60'000);
   CHECK(disk->batches_written() == written);
   std::optional<Failure> refused;
-  node.market().tickets.get(tickets[0], node.market().now() + 1'000,
-                            [&](Answered<Seen<Ticket>> answer) {
-                              REQUIRE_FALSE(answer);
-                              refused = std::get<Failure>(answer.error().why);
-                            });
+  node.market()
+      .tickets.get(tickets[0], node.market().now() + 1'000)
+      .start([&](Answered<Seen<Ticket>> answer) {
+        REQUIRE_FALSE(answer);
+        refused = std::get<Failure>(answer.error().why);
+      });
   turns.run();
   CHECK(refused == Failure::unavailable);
 

@@ -36,11 +36,11 @@ struct Theatre {
   Invocation as(const Principal& caller) { return {market, caller, patience_ms}; }
   template <class T>
   Answered<T> run(Task<T> task) {
-    return node.wait<T>(std::move(task));
+    return node.wait(std::move(task));
   }
 
   void change(ShowId show, const Show::Command& command) {
-    REQUIRE(run(task_of(market.shows, &ShowService::ask, show, command, as(ada).ask_options())));
+    REQUIRE(run(market.shows.ask(show, command, as(ada).ask_options())));
   }
   ShowId publish(std::uint64_t shoppers_max = 0) {
     const ShowId show = aligned_show_id(market.ids.new_ticket_id().bytes());
@@ -100,7 +100,7 @@ TEST_CASE_FIXTURE(Theatre,
   CHECK(rejection_of(run(read_own_order(as(ada), id))) == Rejection::not_owner);
   const auto refund = [&](const UserId& by) {
     const RefundRequest request{RefundId{market.ids.new_payment_id(id.slot()).bytes()}, by, {}};
-    return run(task_of(market.payments, &PaymentService::refund, id, request, as(by).deadline()));
+    return run(market.payments.refund(id, request, as(by).deadline()));
   };
   CHECK(rejection_of(refund(bob)) == Rejection::not_owner);
   CHECK(refund(ada));
@@ -109,9 +109,7 @@ TEST_CASE_FIXTURE(Theatre,
 TEST_CASE_FIXTURE(Theatre, "a ticket can be offered again until its show begins") {
   const OrderId id = order(bob, publish()).value().id;
   const TicketId ticket = pay(bob, id).value().state->ticket.id;
-  const Pass pass =
-      run(task_of(market.admission, &AdmissionService::pass_of, ticket, bob, as(bob).deadline()))
-          .value();
+  const Pass pass = run(market.admission.pass_of(ticket, bob, as(bob).deadline())).value();
   CHECK(run(resale_offer(as(bob), pass, Money{1'000}, false)));
   node.clock().advance_ms(hour_ms);
   CHECK(rejection_of(run(resale_offer(as(bob), pass, Money{1'000}, false))) ==
@@ -128,9 +126,7 @@ TEST_CASE_FIXTURE(Theatre,
   const OrderId pair = place(bob, {show, {{"Stalls", 2}}});
   const auto paid = pay(bob, pair).value().state;
   const TicketId resold = paid->items().at(0).ticket, kept = paid->items().at(1).ticket;
-  const Pass pass =
-      run(task_of(market.admission, &AdmissionService::pass_of, resold, bob, as(bob).deadline()))
-          .value();
+  const Pass pass = run(market.admission.pass_of(resold, bob, as(bob).deadline())).value();
   REQUIRE(node.ask(resold, run(resale_offer(as(bob), pass, Money{1'000}, false)).value()));
   const OrderId resale = place(eve, {{}, {{"", 1, true, resold}}});
   REQUIRE(pay(eve, resale));
@@ -150,7 +146,7 @@ TEST_CASE_FIXTURE(Theatre,
   std::vector<ShowId> shows(20);  // more than a page
   for (ShowId& show : shows) REQUIRE(order(bob, show = publish()));
   const auto read = [&](ShowId show) {
-    return *run(task_of(market.shows, &ShowService::get, show, as(ada).deadline())).value().state;
+    return *run(market.shows.get(show, as(ada).deadline())).value().state;
   };
   for (const char* title : {"Macbeth", "Othello"}) {
     const Version before = read(shows.front()).version;
@@ -195,7 +191,7 @@ TEST_CASE("what a request lists after its account has closed is stopped, also af
     TestNode node{{}, disk, clock};
     const Invocation call{node.market(), ada, patience_ms};
     const auto opened = node.ask(name, Account::SignUp{ada, name.text, "hash"}).value();
-    REQUIRE(node.wait<Seen<Account>>(close_account(call, {name, 1, *opened.state}, hour_ms)));
+    REQUIRE(node.wait(close_account(call, {name, 1, *opened.state}, hour_ms)));
     late = node.market().ids.new_ticket_id();
     REQUIRE(node.ask(late, Ticket::Create{{ada, "Late", Money{2'000}}}));
   }
@@ -224,18 +220,22 @@ TEST_CASE_FIXTURE(Theatre, "sign-ups on both sides of an upgrade give an address
     // The journal takes it while the other sign-up reads the slot.
     struct Interrupted final : AccountService {
       explicit Interrupted(AccountService& real) : inner(real) {}
-      void ask(AccountKey id, Account::Command command, AskOptions options,
-               Callback<Seen<Account>> done) override {
-        inner.ask(id, command, options, done);
+      Task<Seen<Account>> ask(AccountKey id, Account::Command command,
+                              AskOptions options) override {
+        return inner.ask(id, command, options);
       }
-      void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
-        inner.get(id, deadline, done);
+      Task<Seen<Account>> get(AccountKey id, TimeMs deadline) override {
+        return inner.get(id, deadline);
       }
-      void get_recent(AccountKey, DurationMs, TimeMs, Callback<Seen<Account>>) override {}
-      void account_of(UserId, Callback<AccountRow>) override {}
-      void holder_of(Email address, Callback<AddressHolder> done) override {
-        inner.ask(address, other, other_options,
-                  [=, this](const auto&) { inner.holder_of(address, done); });
+      Task<Seen<Account>> get_recent(AccountKey, DurationMs, TimeMs) override {
+        return from_callback<Seen<Account>>([](const auto&) {});
+      }
+      Task<AccountRow> account_of(UserId) override {
+        return from_callback<AccountRow>([](const auto&) {});
+      }
+      Task<AddressHolder> holder_of(Email address) override {
+        co_await attempt(inner.ask(address, other, other_options));
+        co_return co_await inner.holder_of(address);
       }
       AccountService& inner;
       Account::SignUp other;
@@ -250,7 +250,7 @@ TEST_CASE_FIXTURE(Theatre, "sign-ups on both sides of an upgrade give an address
                   m.subscriptions, m.holds,        m.ledger,   m.organisations, m.productions,
                   m.vouchers,      m.invoices,     m.audience, m.identity,      m.rules};
     CHECK_FALSE(run(open_account({racing, ada, patience_ms}, name, by_id)));
-    CHECK(run(task_of(market.accounts, &AccountService::account_of, by_id.user))->state.closed);
+    CHECK(run(market.accounts.account_of(by_id.user))->state.closed);
     CHECK(run(find_account(as(ada), name)).value().state.user == by_address.user);
   }
 }

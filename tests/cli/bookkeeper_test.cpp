@@ -40,9 +40,7 @@ struct KeptShop {
 
   void sell() {
     Market& market = node.market();
-    REQUIRE(node.wait<PayoutAccount>([&](auto done) {
-      market.payments.record_payout_account(ada, "acct_1", true, call.deadline(), done);
-    }));
+    REQUIRE(node.wait(market.payments.record_payout_account(ada, "acct_1", true, call.deadline())));
     const auto ticket = market.ids.new_ticket_id();
     const auto order = market.ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Create{{ada, "Jazz", Money{2'000}}}));
@@ -55,7 +53,7 @@ struct KeptShop {
     REQUIRE(node.eventually([&] { return !keeper.is_running(); }));
   }
   std::int64_t balance(LedgerAccount account) {
-    return node.wait<LedgerSums>(sums_of(call, ada, PaymentMode::sandbox)).value().all[account];
+    return node.wait(sums_of(call, ada, PaymentMode::sandbox)).value().all[account];
   }
   [[nodiscard]] double figure(std::string_view name) const {
     std::vector<http::Figure> all;
@@ -114,9 +112,7 @@ TEST_CASE("the books of earlier orders are opened as soon as the cluster version
     shop.look_after(0);
   }
   const auto unopened = [&] {
-    return shop.node.wait<http::LedgerOverview>(http::read_overview(shop.call, false))
-        .value()
-        .unopened_orders;
+    return shop.node.wait(http::read_overview(shop.call, false)).value().unopened_orders;
   };
   CHECK(unopened() == 1);
   shop.look_after(1);
@@ -141,8 +137,7 @@ TEST_CASE("the figures warn of the holding limit, on the node in charge only") {
 
   const auto reads_all = [&](std::size_t orders_max) {
     const auto go_on = [](const Order::State&) { return true; };
-    return shop.node
-        .wait<bool>(http::visit_money_list(shop.call, MoneyList::held, go_on, orders_max))
+    return shop.node.wait(http::visit_money_list(shop.call, MoneyList::held, go_on, orders_max))
         .value();
   };
   CHECK_FALSE(reads_all(1));

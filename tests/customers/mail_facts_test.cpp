@@ -22,7 +22,7 @@ MarketOptions withholding_gifts() {
 struct Shop {
   template <class T>
   T run(Task<T> task) {
-    return node.wait<T>(std::move(task)).value();
+    return node.wait(std::move(task)).value();
   }
   Invocation as(const UserId& user) { return {node.market(), user, patience_ms}; }
   UserId sign_up(const std::string& address) {
@@ -82,7 +82,7 @@ TEST_CASE_FIXTURE(Shop, "no payment reaches the gateway without its seller") {
   CHECK(whole.buyer_address.value() == "ann@example.com");
   CHECK(whole.payee_address.empty());  // this seller has no account
   intent.order = {};                   // cannot be read
-  CHECK_FALSE(node.wait<Order::GatewayCall>(with_addresses(as(ann), intent)).has_value());
+  CHECK_FALSE(node.wait(with_addresses(as(ann), intent)).has_value());
 }
 
 }  // namespace mail_facts_test

@@ -69,29 +69,26 @@ struct LeadingShop {
   SubscriptionDoor& door() const { return node->market().subscriptions; }
 
   // What is heard within a second.
-  template <class T, class Start>
-  std::shared_ptr<std::vector<Answered<T>>> hear(Start start) {
+  template <class T>
+  std::shared_ptr<std::vector<Answered<T>>> hear(Task<T> task) {
     auto heard = std::make_shared<std::vector<Answered<T>>>();
-    start(Callback<T>{[heard](Answered<T> answer) { heard->push_back(std::move(answer)); }});
+    std::move(task).start([heard](Answered<T> answer) { heard->push_back(std::move(answer)); });
     pass(1'000);
     return heard;
   }
   auto ask(Delivery::Command command, DurationMs within_ms = 60'000) {
-    return hear<Seen<Delivery>>(
-        [&](auto done) { door().ask(id, std::move(command), soon(within_ms), std::move(done)); });
+    return hear(door().ask(id, std::move(command), soon(within_ms)));
   }
   void tell(Subscription::Command command) {
-    const auto told = hear<Seen<Subscription>>(
-        [&](auto done) { door().ask(id, std::move(command), soon(), std::move(done)); });
+    const auto told = hear(door().ask(id, std::move(command), soon()));
     REQUIRE(told->size() == 1);
     REQUIRE(told->front().has_value());
   }
   // Makes the subscription, and an event that it wants.
   void subscribe(std::uint64_t deliveries_max = 10, const std::string& url = "") {
-    const auto made = hear<Seen<Ticket>>([&](auto done) {
-      node->market().tickets.ask(node->market().ids.new_ticket_id(),
-                                 Ticket::Create{{seller, "Concert", Money{100}}}, soon(), done);
-    });
+    const auto made =
+        hear(node->market().tickets.ask(node->market().ids.new_ticket_id(),
+                                        Ticket::Create{{seller, "Concert", Money{100}}}, soon()));
     REQUIRE(made->size() == 1);
     Subscription::Definition definition;
     definition.subjects = {"ticket:created"};
@@ -237,8 +234,9 @@ TEST_CASE("given as many dead letters as there may be, then what fails goes on t
   const LeaseId lease = shop.take_first(/*deliveries_max=*/1);
   std::size_t buried = 0;
   for (Place place = 0; place < 2 * Subscription::letters_max; place += 2)
-    shop.door().ask(id, Subscription::Bury{1, {lease.shard, lease.place + 2 + place, 1, 0}},
-                    shop.soon(), [&](const auto& answer) { buried += answer ? 1 : 0; });
+    shop.door()
+        .ask(id, Subscription::Bury{1, {lease.shard, lease.place + 2 + place, 1, 0}}, shop.soon())
+        .start([&](const auto& answer) { buried += answer ? 1 : 0; });
   shop.pass(1'000);
   REQUIRE(buried == Subscription::letters_max);
   REQUIRE(shop.ask(Delivery::Refuse{{lease}, 0})->size() == 1);

@@ -47,18 +47,16 @@ Subscription::Definition wanting(std::vector<std::string> subjects) {
 }
 
 Answered<Seen<Subscription>> tell(TestNode& node, Subscription::Command command) {
-  return node.wait<Seen<Subscription>>(
-      [&](auto done) { door(node).ask(id, std::move(command), soon(node), done); });
+  return node.wait(door(node).ask(id, std::move(command), soon(node)));
 }
 void subscribe(TestNode& node, Subscription::Definition definition,
                const std::string& from = "start") {
-  const Places end = *node.wait<Places>([&](auto done) { door(node).end_of_log(std::move(done)); });
+  const Places end = *node.wait(door(node).end_of_log());
   REQUIRE(tell(node, Subscription::Put{definition, {from, from == "now" ? end : Places{}}, end}));
 }
 
 Answered<Seen<Delivery>> ask(TestNode& node, Delivery::Command command) {
-  return node.wait<Seen<Delivery>>(
-      [&](auto done) { door(node).ask(id, std::move(command), soon(node), done); });
+  return node.wait(door(node).ask(id, std::move(command), soon(node)));
 }
 std::vector<Lease> next(TestNode& node, std::size_t limit, DurationMs wait_ms = 10'000) {
   const auto answer = ask(node, Delivery::Next{limit, wait_ms, 64});
@@ -244,8 +242,7 @@ TEST_CASE("what a member does not acknowledge goes to another, and at last is a 
   CHECK(delivery_parts(node.runtime()).handed_out_again.load() == 1);
   std::vector<DeadLetter> letters;
   CHECK(node.eventually([&] {
-    const auto read =
-        node.wait<std::vector<DeadLetter>>([&](auto done) { door(node).letters(id, done); });
+    const auto read = node.wait(door(node).letters(id));
     REQUIRE(read);
     letters = *read;
     return !letters.empty();
@@ -282,16 +279,18 @@ TEST_CASE("after one expired lease an event reaches the live member, past twelve
   };
   const auto add_silent = [&](int count) {
     for (int i = 0; i < count; ++i)
-      door(node).ask(id, request(are_silent_streams), soon(node),
-                     [](const Answered<Seen<Delivery>>&) {});
+      door(node)
+          .ask(id, request(are_silent_streams), soon(node))
+          .start([](const Answered<Seen<Delivery>>&) {});
   };
   poll = [&] {
-    door(node).ask(id, request(is_live_stream), soon(node),
-                   [&](const Answered<Seen<Delivery>>& answer) {
-                     if (!answer) return;
-                     if (answer->state->leases.empty()) return poll();
-                     delivery = answer->state->leases[0].id.delivery;
-                   });
+    door(node)
+        .ask(id, request(is_live_stream), soon(node))
+        .start([&](const Answered<Seen<Delivery>>& answer) {
+          if (!answer) return;
+          if (answer->state->leases.empty()) return poll();
+          delivery = answer->state->leases[0].id.delivery;
+        });
   };
   add_silent(silent_members - silent_after);
   poll();
@@ -371,18 +370,17 @@ TEST_CASE("whoever is answered that a subscription wants more gets all that happ
     subscribe(node, wanting({"order:*"}));
     auto waiting = std::async(std::launch::async, [&] { return next(node, 1); });
     CHECK(node.eventually([&] { return node.gauges().asks_in_flight.load() > 0; }));
-    const Places end =
-        *node.wait<Places>([&](auto done) { door(node).end_of_log(std::move(done)); });
+    const Places end = *node.wait(door(node).end_of_log());
     const auto ticket = node.market().ids.new_ticket_id();
-    const auto offered = node.wait<Seen<Ticket>>([&](auto done) {
+    const auto offered = node.wait(from_callback<Seen<Ticket>>([&](auto done) {
       const auto offer_at_once = [&, done](const Answered<Seen<Subscription>>& changed) {
         CHECK(changed);
-        node.market().tickets.ask(ticket, Ticket::Create{{seller, "a", Money{100}}}, soon(node),
-                                  done);
+        node.ask_task(ticket, Ticket::Create{{seller, "a", Money{100}}}).start(done);
       };
-      door(node).ask(id, Subscription::Put{wanting({"ticket:created"}), {"start", {}}, end},
-                     soon(node), offer_at_once);
-    });
+      door(node)
+          .ask(id, Subscription::Put{wanting({"ticket:created"}), {"start", {}}, end}, soon(node))
+          .start(offer_at_once);
+    }));
     CHECK(offered);
     const auto leases = waiting.get();
     REQUIRE(leases.size() == 1);
@@ -499,7 +497,7 @@ TEST_CASE("given other nodes have more of the log, then new subjects hold from i
     if (!elsewhere) elsewhere = offer(node);
     done(true);
   };
-  const auto end = node.wait<Places>([&](auto done) { door(node).end_of_log(std::move(done)); });
+  const auto end = node.wait(door(node).end_of_log());
   REQUIRE((end.has_value() && elsewhere.has_value()));
   CHECK(end->at(node.runtime().shards.shard_of(elsewhere->slot())) == 2);
 }
@@ -658,8 +656,7 @@ TEST_CASE("in other shards a subscription goes on where it was, and has its dead
   std::string dead;
   std::vector<Lease> held;
   const auto letters_of = [](TestNode& node) {
-    const auto letters =
-        node.wait<std::vector<DeadLetter>>([&](auto done) { door(node).letters(id, done); });
+    const auto letters = node.wait(door(node).letters(id));
     REQUIRE(letters);
     return *letters;
   };

@@ -437,8 +437,7 @@ struct Shop {
   SubscriptionDoor& door() { return node.market().subscriptions; }
   AskOptions soon() { return {node.market().now() + patience_ms, {}}; }
   void tell(Subscription::Command command, const SubscriptionId& whom = hook) {
-    REQUIRE(node.wait<Seen<Subscription>>(
-        [&](auto done) { door().ask(whom, std::move(command), soon(), done); }));
+    REQUIRE(node.wait(door().ask(whom, std::move(command), soon())));
   }
   void put(const std::string& url, DurationMs ack_wait_ms = 60'000,
            const SubscriptionId& whom = hook) {
@@ -457,8 +456,7 @@ struct Shop {
     return ticket;
   }
   std::vector<Delivery::Attempt> attempts() {
-    const auto answer = node.wait<Seen<Delivery>>(
-        [&](auto done) { door().ask(hook, Delivery::Attempts{}, soon(), done); });
+    const auto answer = node.wait(door().ask(hook, Delivery::Attempts{}, soon()));
     REQUIRE(answer);
     return answer->state->attempts;
   }
@@ -500,8 +498,7 @@ TEST_CASE("the list of attempts says why a webhook is blocked") {
   shop.sign();
   shop.offer();
   REQUIRE(eventually([&] { return !shop.attempts().empty(); }));
-  const auto answer = shop.node.wait<Seen<Delivery>>(
-      [&](auto done) { shop.door().ask(hook, Delivery::Attempts{}, shop.soon(), done); });
+  const auto answer = shop.node.wait(shop.door().ask(hook, Delivery::Attempts{}, shop.soon()));
   REQUIRE(answer);
   CHECK(
       answer->state->attempt_errors.at(0).starts_with("blocked: the host resolves to a loopback"));

@@ -139,7 +139,7 @@ TEST_CASE("without an operator token configured nobody is the operator") {
 TEST_CASE("the operator makes a backup of the running node") {
   Answered<http::BackupTaken> made = http::BackupTaken{"backups", 7, {3, 0}};
   http::RouteServices services;
-  services.backup = [&](Callback<http::BackupTaken> done) { done(made); };
+  services.backup = [&] { return answered<http::BackupTaken>(made); };
   ApiClient api{course_options(), services};
   CHECK(api.call("POST", "/api/admin/backup").status == 401);
   const auto answer = api.call("POST", "/api/admin/backup", {api.as_operator()});

@@ -69,8 +69,9 @@ TEST_CASE_FIXTURE(PaidOrder, "an amount is positive, exact, and names no tickets
 TEST_CASE_FIXTURE(PaidOrder, "a refund's key from an earlier release still names its request") {
   const auto key = http::request_key_id("seller ada", "POST /api/orders/:id/refunds", "k");
   const RequestKey::Claim claim{http::fingerprint_of({order, "void"}), {}};
-  api.market.ask(key, claim, {api.market.now() + 1'000, {}},
-                 [](const auto& seen) { REQUIRE(seen); });
+  api.market.ask(key, claim, {api.market.now() + 1'000, {}}).start([](const auto& seen) {
+    REQUIRE(seen);
+  });
   const HeaderList keyed{api.as("ada"), {"Idempotency-Key", "k"}};
   CHECK(api.send("POST", path + "/refunds", "{}", keyed).status == 503);
   CHECK(api.send("POST", path + "/refunds", R"({"relist":true})", keyed).status == 422);

@@ -128,9 +128,10 @@ TEST_CASE("an account that has kept its former name is signed out like any other
   ApiClient here{looked_up()};
   Node there{here.market};
   const std::string email = "\xC3\x9C@x.co";  // today its account would be named in lower case
-  here.market.ask(http::former_account_name(email),
-                  Account::SignUp{UserId{"u"}, email, "hash of secret"}, {},
-                  [](const auto& made) { REQUIRE(made.has_value()); });
+  here.market
+      .ask(http::former_account_name(email), Account::SignUp{UserId{"u"}, email, "hash of secret"},
+           {})
+      .start([](const auto& made) { REQUIRE(made.has_value()); });
   const auto session =
       cookie_of(here.post("/api/users/signin", {{"email", email}, {"password", "secret"}}));
   CHECK(there.ask("GET", "/api/orders", {session}).status == 200);

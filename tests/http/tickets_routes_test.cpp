@@ -1,7 +1,4 @@
 // docs/reference/api.md, tickets.
-#include <asio/co_spawn.hpp>
-#include <asio/io_context.hpp>
-
 #include "http/requests/idempotency.hpp"
 #include "tests/support/api_client.hpp"
 
@@ -241,22 +238,17 @@ TEST_CASE("a write is made only when every condition of it holds") {
 TEST_CASE("of two writes whose conditions hold for one version, one is made") {
   ApiClient api;
   const std::string path = "/api/tickets/" + api.offer("ada");
-  http::Request request;
-  request.method = "PUT";
-  request.path = request.target = path;
-  request.headers.add("Content-Type", "application/json");
-  request.headers.add("If-None-Match", "\"7\"");
-  request.headers.add(api.as("ada").first, api.as("ada").second);
-  request.body = R"({"title":"Better","price":30})";
-  const auto match = api.router.match(request);
+  const HeaderList headers{{"If-None-Match", "\"7\""}, api.as("ada")};
   std::vector<int> statuses;
-  asio::io_context io;
-  for (int i = 0; i < 2; ++i)
-    asio::co_spawn(io, (*match.handler)(request),
-                   [&](const std::exception_ptr&, const http::Response& response) {
-                     statuses.push_back(response.status);
-                   });
-  io.run();
+  const auto write = [&] {
+    const int status = api.put(path, {{"title", "Better"}, {"price", 30}}, headers).status;
+    statuses.push_back(status);
+  };
+  int calls = 0;
+  api.market.meanwhile = [&] {
+    if (++calls == 2) write();  // The outer request has looked, and is about to write.
+  };
+  write();
   CHECK(statuses == std::vector{200, 412});
   CHECK(api.get(path).json().at("version") == 1);
 }
@@ -311,9 +303,11 @@ TEST_CASE("a key that an earlier release has claimed still meets its answer") {
   http::Request sent;
   sent.body = body;
   const auto once = http::once_of("one", sent, "ada", "POST /api/tickets", {}, 0);
-  api.market.ask(once.key->id,
-                 RequestKey::Command{RequestKey::Claim{*once.key->older_fingerprint, id.bytes()}},
-                 {.deadline = api.market.clock, .if_version = std::nullopt}, [](auto) {});
+  api.market
+      .ask(once.key->id,
+           RequestKey::Command{RequestKey::Claim{*once.key->older_fingerprint, id.bytes()}},
+           {.deadline = api.market.clock, .if_version = std::nullopt})
+      .start([](auto) {});
   const HeaderList headers{api.as("ada"), {"Idempotency-Key", "one"}};
   CHECK(api.send("POST", "/api/tickets", body, headers).json().at("id") == id.hex());
   CHECK(api.send("POST", "/api/tickets", R"({"title":"B","price":5})", headers).status == 422);
@@ -498,8 +492,10 @@ TEST_CASE("an edit under a key that loses a race is made on what won it") {
   const auto once =
       http::once_of("one", sent, "ada", "PUT /api/tickets/:id 0", {id, "Better", "30"}, 0);
   RequestKey::AnyId first_version{1};
-  api.market.ask(once.key->id, RequestKey::Claim{once.key->fingerprint, first_version},
-                 {.deadline = api.market.clock, .if_version = std::nullopt}, [](auto) {});
+  api.market
+      .ask(once.key->id, RequestKey::Claim{once.key->fingerprint, first_version},
+           {.deadline = api.market.clock, .if_version = std::nullopt})
+      .start([](auto) {});
   REQUIRE(api.put(path, {{"title", "Other"}, {"price", 1}}, {api.as("ada")}).status == 200);
   const auto made = api.put(path, body, headers);
   CHECK(made.status == 200);

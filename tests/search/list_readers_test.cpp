@@ -19,9 +19,8 @@ void create(TestNode& node, const std::string& title) {
 }
 
 std::size_t count_rows(TestNode& node, const std::string& text) {
-  const auto page = node.wait<Page<TicketRow>>([&](auto done) {
-    node.market().tickets.tickets_for_sale({TicketSort::oldest, text, {}}, done);
-  });
+  const auto page =
+      node.wait(node.market().tickets.tickets_for_sale({TicketSort::oldest, text, {}}));
   return page.value().rows.size();
 }
 
@@ -33,13 +32,14 @@ TEST_CASE("a plain list is answered while costly reads occupy all their readers"
   std::promise<void> release;
   const auto block = [released = release.get_future().share()](const auto&) { released.wait(); };
   const PageRequest bulk{ListReaders::ordinary_rows_max + 1, {}};
-  node.market().tickets.tickets_for_sale({TicketSort::oldest, "yak", {}}, block);
-  node.market().tickets.tickets_for_sale({TicketSort::oldest, "", bulk}, block);
-  node.market().tickets.tickets_of({"seller"}, bulk, block);
-  node.market().orders.orders_of({"buyer"}, bulk, block);
-  node.market().tickets.tickets_for_sale(
-      {TicketSort::oldest, "", {ListReaders::ordinary_rows_max, {}}},
-      [&](const auto& page) { is_listed = page.has_value(); });
+  TicketService& tickets = node.market().tickets;
+  const TicketSearch by_text{TicketSort::oldest, "yak", {}};
+  start_off_thread([&] { return tickets.tickets_for_sale(by_text); }, block);
+  start_off_thread([&] { return tickets.tickets_for_sale({TicketSort::oldest, "", bulk}); }, block);
+  start_off_thread([&] { return tickets.tickets_of({"seller"}, bulk); }, block);
+  start_off_thread([&] { return node.market().orders.orders_of({"buyer"}, bulk); }, block);
+  tickets.tickets_for_sale({TicketSort::oldest, "", {ListReaders::ordinary_rows_max, {}}})
+      .start([&](const auto& page) { is_listed = page.has_value(); });
   CHECK(node.eventually([&] { return is_listed.load(); }));
   release.set_value();
 }

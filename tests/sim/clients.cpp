@@ -185,13 +185,12 @@ void Clients::create(Market& market) {
   const Ticket::Listing listing{seller(), name, Money{100 + dice_.between(0, 9'900)}};
   const auto how = options(market);
   oracle_.intend(name, how.deadline);
-  market.tickets.ask(id, Ticket::Create{listing}, how,
-                     ask<Seen<Ticket>>("create " + brief(id) + " as " + name,
-                                       judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
-                                         if (!(seen.state->listing == listing))
-                                           report("P2",
-                                                  brief(id) + " was created as something else");
-                                       })));
+  market.tickets.ask(id, Ticket::Create{listing}, how)
+      .start(ask<Seen<Ticket>>("create " + brief(id) + " as " + name,
+                               judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
+                                 if (!(seen.state->listing == listing))
+                                   report("P2", brief(id) + " was created as something else");
+                               })));
 }
 
 void Clients::edit(Market& market) {
@@ -209,13 +208,12 @@ void Clients::edit(Market& market) {
   oracle_.intend_edit(name, how.deadline, if_version);
   const auto text = "edit " + brief(id) + " to " + name +
                     (if_version ? " if version " + std::to_string(*if_version) : "");
-  market.tickets.ask(
-      id, Ticket::Edit{editor, name, Money{100 + dice_.between(0, 9'900)}}, how,
-      ask<Seen<Ticket>>(text, judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
-                          if (seen.state->listing.title != name)
-                            report("P5", brief(id) + " was answered as edited to " + name +
-                                             ", but is " + seen.state->listing.title);
-                        })));
+  market.tickets.ask(id, Ticket::Edit{editor, name, Money{100 + dice_.between(0, 9'900)}}, how)
+      .start(ask<Seen<Ticket>>(text, judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
+                                 if (seen.state->listing.title != name)
+                                   report("P5", brief(id) + " was answered as edited to " + name +
+                                                    ", but is " + seen.state->listing.title);
+                               })));
 }
 
 void Clients::reserve(Market& market) {
@@ -238,19 +236,18 @@ void Clients::reserve(Market& market) {
     const auto hold_ms = std::min(dice_.any_of(holds), options_.hold_ms_max);
     const auto how = options(market);
     oracle_.intend(order.hex(), how.deadline);
-    market.tickets.ask(
-        ticket, Ticket::Reserve{order, who, hold_ms}, how,
-        ask<Seen<Ticket>>("reserve " + brief(ticket) + " as " + brief(order) + " for " + who.text,
-                          judge<Ticket>(ticket, order.hex(), [=, this](const Seen<Ticket>& seen) {
-                            if (!seen.state->hold || seen.state->hold->order != order)
-                              return report("P1",
-                                            brief(ticket) +
-                                                " was answered as reserved, but is not held by " +
-                                                brief(order));
-                            if (oracle_.version<Order>(order) == 0)
-                              report("P1", brief(ticket) + " is held by " + brief(order) +
-                                               ", which is not there");
-                          })));
+    market.tickets.ask(ticket, Ticket::Reserve{order, who, hold_ms}, how)
+        .start(ask<Seen<Ticket>>(
+            "reserve " + brief(ticket) + " as " + brief(order) + " for " + who.text,
+            judge<Ticket>(ticket, order.hex(), [=, this](const Seen<Ticket>& seen) {
+              if (!seen.state->hold || seen.state->hold->order != order)
+                return report("P1", brief(ticket) +
+                                        " was answered as reserved, but is not held by " +
+                                        brief(order));
+              if (oracle_.version<Order>(order) == 0)
+                report("P1",
+                       brief(ticket) + " is held by " + brief(order) + ", which is not there");
+            })));
   }
 }
 
@@ -281,8 +278,8 @@ void Clients::reserve_once(Market& market) {
   OnceKey key;
   key.id.bytes = {1, static_cast<std::uint8_t>(which / 256), static_cast<std::uint8_t>(which)};
   reserve_ticket(market, ticket, who, std::min<DurationMs>(20'000, options_.hold_ms_max),
-                 {key, options(market).deadline},
-                 ask<Reservation>("reserve " + brief(ticket) + " once for " + who.text, check));
+                 {key, options(market).deadline})
+      .start(ask<Reservation>("reserve " + brief(ticket) + " once for " + who.text, check));
 }
 
 void Clients::pay(Market& market) {
@@ -302,9 +299,8 @@ void Clients::pay(Market& market) {
   const auto how = options(market);
   const auto token = dice_.any_of(tokens);
   oracle_.intend(payment.hex(), how.deadline);
-  market.orders.pay(
-      order, {payment, payer, token}, how,
-      ask<Seen<Order>>(
+  market.orders.pay(order, {payment, payer, token}, how)
+      .start(ask<Seen<Order>>(
           "pay " + brief(order) + " by " + payer.text + " with " + brief(payment),
           judge<Order>(order, payment.hex(),
                        [this, order = order, payment = payment](const Seen<Order>& seen) {
@@ -321,13 +317,13 @@ void Clients::cancel(Market& market) {
   const auto order = some_order();
   const auto* known = oracle_.newest<Order>(order);
   const auto who = known && !dice_.one_in(8) ? known->buyer : buyer();
-  market.orders.ask(
-      order, Order::Cancel{who}, options(market),
-      ask<Seen<Order>>("cancel " + brief(order) + " by " + who.text,
-                       judge<Order>(order, {}, [=, this](const Seen<Order>& seen) {
-                         if (seen.state->status != Order::Status::cancelled)
-                           report("P5", brief(order) + " was answered as cancelled, but is not");
-                       })));
+  market.orders.ask(order, Order::Cancel{who}, options(market))
+      .start(ask<Seen<Order>>("cancel " + brief(order) + " by " + who.text,
+                              judge<Order>(order, {}, [=, this](const Seen<Order>& seen) {
+                                if (seen.state->status != Order::Status::cancelled)
+                                  report("P5",
+                                         brief(order) + " was answered as cancelled, but is not");
+                              })));
 }
 
 void Clients::claim(Market& market) {
@@ -337,25 +333,23 @@ void Clients::claim(Market& market) {
   claim.fingerprint.back() = static_cast<std::uint8_t>(dice_.below(2));
   const auto proposed = market.ids.new_order_id(0).bytes();
   std::copy(proposed.begin(), proposed.end(), claim.proposed.begin());
-  market.request_keys.ask(
-      id, claim, options(market),
-      ask<Seen<RequestKey>>("claim " + brief(id),
-                            judge<RequestKey>(id, {}, [=, this](const Seen<RequestKey>& seen) {
-                              if (seen.state->fingerprint != claim.fingerprint)
-                                report("P5", brief(id) + " was given to another request");
-                            })));
+  market.request_keys.ask(id, claim, options(market))
+      .start(ask<Seen<RequestKey>>(
+          "claim " + brief(id), judge<RequestKey>(id, {}, [=, this](const Seen<RequestKey>& seen) {
+            if (seen.state->fingerprint != claim.fingerprint)
+              report("P5", brief(id) + " was given to another request");
+          })));
 }
 
 void Clients::sign_up(Market& market) {
   const AccountKey email = Email{"e" + std::to_string(dice_.below(3))};
   const UserId user{title('U')};
-  market.accounts.ask(
-      email, Account::SignUp{user, email.text, "hash"}, options(market),
-      ask<Seen<Account>>("sign up " + email.text,
-                         judge<Account>(email, {}, [=, this](const Seen<Account>& seen) {
-                           if (seen.state->user != user)
-                             report("P5", email.text + " belongs to somebody else");
-                         })));
+  market.accounts.ask(email, Account::SignUp{user, email.text, "hash"}, options(market))
+      .start(ask<Seen<Account>>("sign up " + email.text,
+                                judge<Account>(email, {}, [=, this](const Seen<Account>& seen) {
+                                  if (seen.state->user != user)
+                                    report("P5", email.text + " belongs to somebody else");
+                                })));
 }
 
 // ---- reads
@@ -364,19 +358,19 @@ template <class A>
 void Clients::read(Market& market, const typename A::Key& key) {
   const Version at_least = shown_[stream_of(key)];
   service_for(market, key)
-      .get(key, options(market).deadline,
-           ask<Seen<A>>("get " + brief(key), [=, this](const Answered<Seen<A>>& answer) {
-             Version version = 0;
-             if (answer) {
-               check_seen<A>(key, *answer);
-               version = answer->version;
-             } else if (!std::holds_alternative<Rejection>(answer.error().why)) {
-               return;
-             }
-             if (version < at_least)
-               report("reads", brief(key) + " is read at version " + std::to_string(version) +
-                                   " after version " + std::to_string(at_least) + " was shown");
-           }));
+      .get(key, options(market).deadline)
+      .start(ask<Seen<A>>("get " + brief(key), [=, this](const Answered<Seen<A>>& answer) {
+        Version version = 0;
+        if (answer) {
+          check_seen<A>(key, *answer);
+          version = answer->version;
+        } else if (!std::holds_alternative<Rejection>(answer.error().why)) {
+          return;
+        }
+        if (version < at_least)
+          report("reads", brief(key) + " is read at version " + std::to_string(version) +
+                              " after version " + std::to_string(at_least) + " was shown");
+      }));
 }
 
 template <class A>
@@ -403,8 +397,8 @@ void Clients::read_history(Market& market, const typename A::Key& key) {
     }
   };
   service_for(market, key)
-      .history(key, {after, 10'000},
-               ask<std::vector<HistoryEntry<A>>>("history of " + brief(key), check));
+      .history(key, {after, 10'000})
+      .start(ask<std::vector<HistoryEntry<A>>>("history of " + brief(key), check));
 }
 
 void Clients::read_one(Market& market) {
@@ -461,16 +455,15 @@ void Clients::list(Market& market) {
       TicketSearch search;
       search.sort = static_cast<TicketSort>(dice_.below(4));
       search.page.limit = page_rows;
-      return market.tickets.tickets_for_sale(
-          search, tickets("tickets for sale",
-                          [](const Ticket::State& ticket) { return ticket.is_for_sale(); }));
+      return market.tickets.tickets_for_sale(search).start(tickets(
+          "tickets for sale", [](const Ticket::State& ticket) { return ticket.is_for_sale(); }));
     }
     case 1: {
       const auto who = seller();
-      return market.tickets.tickets_of(
-          who, {page_rows, {}},
-          tickets("tickets of " + who.text,
-                  [who](const Ticket::State& ticket) { return ticket.listing.owner == who; }));
+      return market.tickets.tickets_of(who, {page_rows, {}})
+          .start(tickets("tickets of " + who.text, [who](const Ticket::State& ticket) {
+            return ticket.listing.owner == who;
+          }));
     }
     default: {
       const auto who = buyer();
@@ -481,7 +474,7 @@ void Clients::list(Market& market) {
             name, answer->rows, [&](const Order::State& order) { return order.buyer == who; },
             known);
       };
-      return market.orders.orders_of(who, {page_rows, {}}, ask<Page<OrderRow>>(name, check));
+      return market.orders.orders_of(who, {page_rows, {}}).start(ask<Page<OrderRow>>(name, check));
     }
   }
 }
@@ -501,9 +494,9 @@ void Clients::reserve_as_many(Market& market, std::size_t live_max,
     const auto name = title('T');
     const auto how = patient();
     oracle_.intend(name, how.deadline);
-    market.tickets.ask(offered.back(), Ticket::Create{{seller(), name, Money{100}}}, how,
-                       ask<Seen<Ticket>>("create " + brief(offered.back()),
-                                         judge<Ticket>(offered.back(), name, {})));
+    market.tickets.ask(offered.back(), Ticket::Create{{seller(), name, Money{100}}}, how)
+        .start(ask<Seen<Ticket>>("create " + brief(offered.back()),
+                                 judge<Ticket>(offered.back(), name, {})));
     finish();
   }
   for (std::size_t number = 0; number < options_.buyers; ++number) {
@@ -521,16 +514,15 @@ void Clients::reserve_as_many(Market& market, std::size_t live_max,
           report("P8", who.text + " has " + std::to_string(i) + " live orders and " +
                            (answer ? "may have one more" : describe(answer.error())));
       };
-      market.tickets.ask(
-          offered[i], Ticket::Reserve{order, who, hold_ms}, how,
-          ask<Seen<Ticket>>("reserve " + brief(offered[i]) + " for " + who.text, check));
+      market.tickets.ask(offered[i], Ticket::Reserve{order, who, hold_ms}, how)
+          .start(ask<Seen<Ticket>>("reserve " + brief(offered[i]) + " for " + who.text, check));
       finish();
       if (!is_one_too_many) reserved.push_back(order);
     }
     // Some by themselves, some when their time comes.
     for (const auto& order : reserved) {
-      market.orders.ask(order, Order::Cancel{who}, patient(),
-                        ask<Seen<Order>>("cancel " + brief(order), judge<Order>(order, {}, {})));
+      market.orders.ask(order, Order::Cancel{who}, patient())
+          .start(ask<Seen<Order>>("cancel " + brief(order), judge<Order>(order, {}, {})));
       finish();
     }
   }
@@ -551,13 +543,13 @@ void Clients::deliver(Market& market, LedgerGateway& gateway) {
   auto done = ask<Seen<Order>>("gateway tells " + brief(order) + ": " +
                                    describe(Order::SettlePayment{sent.payment, sent.outcome}),
                                judge<Order>(order, {}, {}));
-  market.orders.ask(order, Order::SettlePayment{sent.payment, sent.outcome}, options(market),
-                    [this, sent, &gateway, done = std::move(done)](Answered<Seen<Order>> answer) {
-                      delivering_.erase(sent.payment);
-                      // Not taken: said again, before anything newer about this payment.
-                      if (!answer) gateway.outbox().push_front(sent);
-                      done(std::move(answer));
-                    });
+  market.orders.ask(order, Order::SettlePayment{sent.payment, sent.outcome}, options(market))
+      .start([this, sent, &gateway, done = std::move(done)](Answered<Seen<Order>> answer) {
+        delivering_.erase(sent.payment);
+        // Not taken: said again, before anything newer about this payment.
+        if (!answer) gateway.outbox().push_front(sent);
+        done(std::move(answer));
+      });
 }
 
 // ---- the operator
@@ -594,11 +586,14 @@ void Clients::say(Market& market, LedgerGateway& gateway, OrderId order,
   }
   const std::string text = "the operator settles " + brief(payment.id) + " of " + brief(order) +
                            " as " + std::to_string(static_cast<int>(word.verdict));
-  market.orders.ask(order, word, options(market),
-                    ask<Seen<Order>>(text, judge<Order>(order, {}, {})));
+  market.orders.ask(order, word, options(market))
+      .start(ask<Seen<Order>>(text, judge<Order>(order, {}, {})));
 }
 
 void Clients::check_none_waits(const std::string& when) {
+  // A task passes only its first answer on.
+  if (task_detail::repeated_answers.exchange(0) != 0)
+    report("P8", "an ask was answered twice " + when);
   if (waiting_.empty()) return;
   const auto& [number, asked] = *waiting_.begin();
   report("P8", std::to_string(waiting_.size()) + " asks have no answer " + when +

@@ -9,17 +9,9 @@
 namespace usher::test {
 namespace {
 
-template <class T>
-T run_to_its_end(asio::awaitable<T> coroutine) {
-  asio::io_context io;
-  std::optional<T> result;
-  asio::co_spawn(io, std::move(coroutine), [&](const std::exception_ptr& error, T value) {
-    if (error) std::rethrow_exception(error);
-    result = std::move(value);
-  });
-  io.run();
-  REQUIRE(result.has_value());
-  return std::move(*result);
+http::Reply keep_text(http::RouteTask<std::string> task, std::optional<std::string>& text) {
+  text = co_await std::move(task);
+  co_return http::Response{};
 }
 
 void read_query(http::Request& request, std::string_view query) {
@@ -59,10 +51,22 @@ http::RouteOptions strict_options() {
 }
 
 http::Response run(asio::awaitable<http::Response> coroutine) {
-  return run_to_its_end(std::move(coroutine));
+  asio::io_context io;
+  std::optional<http::Response> result;
+  asio::co_spawn(io, std::move(coroutine),
+                 [&](const std::exception_ptr& error, http::Response value) {
+                   if (error) std::rethrow_exception(error);
+                   result = std::move(value);
+                 });
+  io.run();
+  REQUIRE(result.has_value());
+  return std::move(*result);
 }
-std::string run(asio::awaitable<std::string> coroutine) {
-  return run_to_its_end(std::move(coroutine));
+std::string run(http::RouteTask<std::string> task) {
+  std::optional<std::string> text;
+  run(http::serve(keep_text(std::move(task), text)));
+  REQUIRE(text.has_value());
+  return std::move(*text);
 }
 
 Json Answer::json() const { return Json::parse(text); }

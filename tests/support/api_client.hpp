@@ -29,7 +29,7 @@ http::RouteOptions strict_options();
 
 // Runs a coroutine to its end; the market answers at once, so nothing is left waiting.
 http::Response run(asio::awaitable<http::Response> coroutine);
-std::string run(asio::awaitable<std::string> coroutine);
+std::string run(http::RouteTask<std::string> task);  // requires that it ends with a value
 
 struct Answer {
   int status = 0;

@@ -26,31 +26,31 @@
 namespace usher::test {
 
 class UnavailablePayments final : public PaymentService {
-  void refund(OrderId, RefundRequest, TimeMs, Callback<Seen<Order>> done) override {
-    done(failed_with(Failure::unavailable));
+  template <class T>
+  static Task<T> unavailable() {
+    return answered<T>(failed_with(Failure::unavailable));
   }
-  void sync(PaymentLocation, SyncTopic, TimeMs, Callback<Seen<Order>> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<Seen<Order>> refund(OrderId, RefundRequest, TimeMs) override {
+    return unavailable<Seen<Order>>();
   }
-  void locate(std::string, TimeMs, Callback<PaymentLocation> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<Seen<Order>> sync(PaymentLocation, SyncTopic, TimeMs) override {
+    return unavailable<Seen<Order>>();
   }
-  void sales_of(UserId, PageRequest, Callback<Page<OrderRow>> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<PaymentLocation> locate(std::string, TimeMs) override {
+    return unavailable<PaymentLocation>();
   }
-  void all_orders(PageRequest, Callback<Page<OrderRow>> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<Page<OrderRow>> sales_of(UserId, PageRequest) override {
+    return unavailable<Page<OrderRow>>();
   }
-  void payout_account(UserId, TimeMs, Callback<PayoutAccount> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<Page<OrderRow>> all_orders(PageRequest) override { return unavailable<Page<OrderRow>>(); }
+  Task<PayoutAccount> payout_account(UserId, TimeMs) override {
+    return unavailable<PayoutAccount>();
   }
-  void record_payout_account(UserId, std::string, bool, TimeMs,
-                             Callback<PayoutAccount> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<PayoutAccount> record_payout_account(UserId, std::string, bool, TimeMs) override {
+    return unavailable<PayoutAccount>();
   }
-  void run_paced(GatewayEndpoint, std::function<bool()>, TimeMs,
-                 Callback<std::monostate> done) override {
-    done(failed_with(Failure::unavailable));
+  Task<> run_paced(GatewayEndpoint, std::function<bool()>, TimeMs) override {
+    return unavailable<std::monostate>();
   }
 };
 
@@ -101,7 +101,7 @@ class FakeMarket final : public IdSource,
         decide_order(order, Order::SettlePayment{payment.id, Order::Captured{charge()}}, {});
   }
 
-  // ---- the services
+  // ---- the services, which record and answer a call when its task runs
   [[nodiscard]] TimeMs now() const override { return clock; }
 
   TicketId new_ticket_id() override {
@@ -115,9 +115,8 @@ class FakeMarket final : public IdSource,
   }
   PaymentId new_payment_id(Slot slot) override { return PaymentId::mint(clock, slot, ++drawn_); }
 
-  void ask(TicketId id, Ticket::Command command, AskOptions options,
-           Callback<Seen<Ticket>> done) override {
-    if (is_refused(options.deadline, done)) return;
+  Task<Seen<Ticket>> ask(TicketId id, Ticket::Command command, AskOptions options) override {
+    co_await begin_call(options.deadline);
     auto& stream = tickets_[id];
     const auto answer = decide(stream, id, command, options.if_version);
     const auto* reserve = std::get_if<Ticket::Reserve>(&command);
@@ -125,88 +124,82 @@ class FakeMarket final : public IdSource,
     if (gives_birth && orders_[reserve->order].state) {  // one append: both or none
       stream.undo();
       feed_.pop_back();
-      return done(tl::unexpected{Refusal{Rejection::already_exists, 0, {}}});
+      co_return tl::unexpected{Refusal{Rejection::already_exists, 0, {}}};
     }
     if (gives_birth)
       append<Order>(orders_[reserve->order], reserve->order,
                     {placed_by(id, std::get<Ticket::Reserved>(stream.entries.back().event),
                                stream.version() - 1)});
-    done(answer);
+    co_return answer;
   }
-  void ask(OrderId id, Order::Command command, AskOptions options,
-           Callback<Seen<Order>> done) override {
-    if (is_refused(options.deadline, done)) return;
-    done(decide_order(id, command, options.if_version));
+  Task<Seen<Order>> ask(OrderId id, Order::Command command, AskOptions options) override {
+    co_await begin_call(options.deadline);
+    co_return decide_order(id, command, options.if_version);
   }
-  void ask(AccountKey id, Account::Command command, AskOptions options,
-           Callback<Seen<Account>> done) override {
-    if (is_refused(options.deadline, done)) return;
-    done(decide(accounts_[id], id, command, options.if_version));
+  Task<Seen<Account>> ask(AccountKey id, Account::Command command, AskOptions options) override {
+    co_await begin_call(options.deadline);
+    co_return decide(accounts_[id], id, command, options.if_version);
   }
-  void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
-           Callback<Seen<RequestKey>> done) override {
-    if (is_refused(options.deadline, done)) return;
-    done(decide(keys_[id], id, command, options.if_version));
+  Task<Seen<RequestKey>> ask(RequestKeyId id, RequestKey::Command command,
+                             AskOptions options) override {
+    co_await begin_call(options.deadline);
+    co_return decide(keys_[id], id, command, options.if_version);
   }
 
-  void pay(OrderId id, Order::StartPayment payment, AskOptions options,
-           Callback<Seen<Order>> done) override {
-    if (is_refused(options.deadline, done)) return;
+  Task<Seen<Order>> pay(OrderId id, Order::StartPayment payment, AskOptions options) override {
+    co_await begin_call(options.deadline);
     auto started = decide_order(id, payment, options.if_version);
-    if (!started) return done(with_words(id, payment.payment, started.error()));
-    if (started->state->status == Order::Status::complete) return done(started);
-    if (payment.token == silent_token)
-      return done(tl::unexpected{Refusal{Failure::unknown, 0, {}}});
+    if (!started) co_return with_words(id, payment.payment, started.error());
+    if (started->state->status == Order::Status::complete) co_return started;
+    if (payment.token == silent_token) co_return tl::unexpected{Refusal{Failure::unknown, 0, {}}};
     if (payment.token == declined_token) {
       decide_order(
           id,
           Order::SettlePayment{payment.payment, Order::Refused{declined_words, "card_declined"}},
           {});
-      return done(
-          tl::unexpected{Refusal{Rejection::payment_declined, started->version, declined_words}});
+      co_return tl::unexpected{
+          Refusal{Rejection::payment_declined, started->version, declined_words}};
     }
-    done(decide_order(id, Order::SettlePayment{payment.payment, Order::Captured{charge()}}, {}));
+    co_return decide_order(id, Order::SettlePayment{payment.payment, Order::Captured{charge()}},
+                           {});
   }
 
-  void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
-    look(tickets_, id, deadline, done);
+  Task<Seen<Ticket>> get(TicketId id, TimeMs deadline) override {
+    return look(tickets_, id, deadline);
   }
-  void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override {
-    look(orders_, id, deadline, done);
+  Task<Seen<Order>> get(OrderId id, TimeMs deadline) override {
+    return look(orders_, id, deadline);
   }
-  void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
-    look(accounts_, id, deadline, done);
-  }
-
-  void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) override {
-    look(keys_, id, deadline, done);
+  Task<Seen<Account>> get(AccountKey id, TimeMs deadline) override {
+    return look(accounts_, id, deadline);
   }
 
-  void get_recent(AccountKey id, DurationMs, TimeMs deadline,
-                  Callback<Seen<Account>> done) override {
-    get(std::move(id), deadline, std::move(done));
+  Task<Seen<RequestKey>> get(RequestKeyId id, TimeMs deadline) override {
+    return look(keys_, id, deadline);
   }
-  void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
-    get(id, deadline, std::move(done));
+
+  Task<Seen<Account>> get_recent(AccountKey id, DurationMs, TimeMs deadline) override {
+    return get(std::move(id), deadline);
   }
+  Task<Seen<Ticket>> get_stale(TicketId id, TimeMs deadline) override { return get(id, deadline); }
   std::optional<Seen<Ticket>> peek(const TicketId&) const override { return std::nullopt; }
   std::optional<DurationMs> lag_ms() const override { return 0; }
-  void account_of(UserId user, Callback<AccountRow> done) override {
+  Task<AccountRow> account_of(UserId user) override {
     const auto rows = rows_of<AccountRow>(
         accounts_, [&](const Account::State& account) { return account.user == user; });
-    if (rows.empty()) return done(rejected_as(Rejection::not_found));
-    done(rows.front());
+    if (rows.empty()) co_return rejected_as(Rejection::not_found);
+    co_return rows.front();
   }
-  void holder_of(Email address, Callback<AddressHolder> done) override {
+  Task<AddressHolder> holder_of(Email address) override {
     const auto rows = rows_of<AccountRow>(accounts_, [&](const Account::State& account) {
       return account.address.value_or("") == address.text;
     });
-    done(AddressHolder{rows.empty() ? std::nullopt : std::optional{rows.front()}});
+    co_return AddressHolder{rows.empty() ? std::nullopt : std::optional{rows.front()}};
   }
 
-  void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override {
+  Task<Page<TicketRow>> tickets_for_sale(TicketSearch search) override {
     list_client = search.page.client;
-    if (is_refused(0, done)) return;
+    co_await begin_call();
     auto rows = rows_of<TicketRow>(tickets_, [&](const Ticket::State& ticket) {
       return ticket.is_for_sale() && contains(ticket.listing.title, search.text);
     });
@@ -217,61 +210,62 @@ class FakeMarket final : public IdSource,
       std::stable_sort(rows.begin(), rows.end(), [&](const auto& a, const auto& b) {
         return by == TicketSort::cheapest ? price(a) < price(b) : price(b) < price(a);
       });
-    done(page_of(std::move(rows), search.page));
+    co_return page_of(std::move(rows), search.page);
   }
-  void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) override {
-    if (is_refused(0, done)) return;
-    done(page_of(
+  Task<Page<TicketRow>> tickets_of(UserId owner, PageRequest page) override {
+    co_await begin_call();
+    co_return page_of(
         rows_of<TicketRow>(
             tickets_, [&](const Ticket::State& ticket) { return ticket.listing.owner == owner; }),
-        page));
+        page);
   }
-  void orders_of(UserId buyer, PageRequest page, Callback<Page<OrderRow>> done) override {
-    if (is_refused(0, done)) return;
-    done(page_of(
+  Task<Page<OrderRow>> orders_of(UserId buyer, PageRequest page) override {
+    co_await begin_call();
+    co_return page_of(
         rows_of<OrderRow>(orders_, [&](const Order::State& order) { return order.buyer == buyer; }),
-        page));
+        page);
   }
-  void unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) override {
-    if (is_refused(0, done)) return;
+  Task<Page<UnsettledRow>> unsettled(PageRequest page) override {
+    co_await begin_call();
     std::vector<UnsettledRow> rows;
     for (const auto& row : rows_of<OrderRow>(orders_, [](const Order::State&) { return true; }))
       for (const auto& reminder : Order::reminders(row.state))
         if (is_about_money(reminder.name))
           rows.push_back({row.id, reminder.due, reminder.name, row.state});
     if (rows.size() > page.limit) rows.resize(page.limit);
-    done(Page<UnsettledRow>{std::move(rows), std::nullopt});
+    co_return Page<UnsettledRow>{std::move(rows), std::nullopt};
   }
-  void history(TicketId id, Piece piece,
-               Callback<std::vector<HistoryEntry<Ticket>>> done) override {
-    if (is_refused(0, done)) return;
-    done(entries_of(tickets_, id, piece.after, piece.limit));
+  Task<std::vector<HistoryEntry<Ticket>>> history(TicketId id, Piece piece) override {
+    co_await begin_call();
+    co_return entries_of(tickets_, id, piece.after, piece.limit);
   }
-  void history(OrderId id, Piece piece, Callback<std::vector<HistoryEntry<Order>>> done) override {
-    if (is_refused(0, done)) return;
-    done(entries_of(orders_, id, piece.after, piece.limit));
+  Task<std::vector<HistoryEntry<Order>>> history(OrderId id, Piece piece) override {
+    co_await begin_call();
+    co_return entries_of(orders_, id, piece.after, piece.limit);
   }
-  void read(Piece piece, Callback<std::vector<FeedEntry>> done) override {
-    if (is_refused(0, done)) return;
+  void read_on_worker(Piece piece, Callback<std::vector<FeedEntry>> done) override {
+    entries_in(std::move(piece)).start(std::move(done));
+  }
+  Task<std::vector<FeedEntry>> entries_in(Piece piece) {
+    co_await begin_call();
     std::vector<FeedEntry> entries;
     for (const auto& record : feed_)
       if (record.seq > piece.after && entries.size() < piece.limit)
         entries.push_back(feed_entry(record));
-    done(std::move(entries));
+    co_return entries;
   }
 
-  void hash_password(const std::string& client, std::string password,
-                     Callback<std::string> done) override {
+  Task<std::string> hash_password(std::string client, std::string password) override {
     password_client = client;
-    if (is_refused(0, done)) return;
-    done("hash of " + password);
+    co_await begin_call();
+    co_return "hash of " + password;
   }
-  void verify_password(const std::string& client, std::string password, std::string hash,
-                       std::function<bool()> is_wanted, Callback<bool> done) override {
+  Task<bool> verify_password(std::string client, std::string password, std::string hash,
+                             std::function<bool()> is_wanted) override {
     password_client = client;
     verified_hashes.push_back(hash);
-    if (is_refused(0, done)) return;
-    done(is_wanted() && hash == "hash of " + password);
+    co_await begin_call();
+    co_return is_wanted() && hash == "hash of " + password;
   }
 
  private:
@@ -297,13 +291,12 @@ class FakeMarket final : public IdSource,
     return id;
   }
 
-  template <class T>
-  bool is_refused(TimeMs deadline, const Callback<T>& done) {
+  // Records the call, and gives the refusal that the test has set for it.
+  Answered<void> begin_call(TimeMs deadline = 0) {
     if (meanwhile) meanwhile();
     if (deadline != 0) deadlines.push_back(deadline);
-    if (!refuse_next) return false;
-    done(tl::unexpected{*std::exchange(refuse_next, std::nullopt)});
-    return true;
+    if (!refuse_next) return {};
+    return tl::unexpected{*std::exchange(refuse_next, std::nullopt)};
   }
 
   template <class A>
@@ -366,13 +359,12 @@ class FakeMarket final : public IdSource,
   }
 
   template <class A, class Key>
-  void look(const std::map<Key, Stream<A>>& streams, const Key& id, TimeMs deadline,
-            const Callback<Seen<A>>& done) {
-    if (is_refused(deadline, done)) return;
+  Task<Seen<A>> look(const std::map<Key, Stream<A>>& streams, Key id, TimeMs deadline) {
+    co_await begin_call(deadline);
     const auto found = streams.find(id);
     if (found == streams.end() || !found->second.state)
-      return done(tl::unexpected{Refusal{Rejection::not_found, 0, {}}});
-    done(Seen<A>{found->second.version(), found->second.state});
+      co_return tl::unexpected{Refusal{Rejection::not_found, 0, {}}};
+    co_return Seen<A>{found->second.version(), found->second.state};
   }
 
   template <class R, class Key, class A, class Wanted>

@@ -6,7 +6,10 @@
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
 
+#include <iostream>
 #include <string_view>
+
+#include "actors/market/core/task_steps.hpp"
 
 namespace {
 
@@ -48,5 +51,9 @@ REGISTER_LISTENER("skips", 1, SkipListener);
 
 int main(int argc, char** argv) {
   const int status = doctest::Context{argc, argv}.run();
+  if (usher::task_detail::repeated_answers != 0) {
+    std::cerr << "A service answered a task twice.\n";
+    return 1;
+  }
   return status == 0 && skipped_cases > 0 ? exit_skipped : status;
 }

@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <string>
 #include <thread>
+#include <utility>
 
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
@@ -93,36 +94,35 @@ class TestNode {
   }
   ShiftedClock& clock() { return *clock_; }
 
+  // For a test that starts commands without waiting for them.
+  template <class K, class C>
+  auto ask_task(K id, C command, std::optional<Version> if_version = {}) {
+    using A = AggregateOf<K>;
+    return service_for(market(), id)
+        .ask(id, typename A::Command{std::move(command)},
+             AskOptions{market().now() + patience_ms, if_version});
+  }
   template <class K, class C>
   auto ask(K id, C command, std::optional<Version> if_version = {}) {
-    using A = AggregateOf<K>;
-    return wait<Seen<A>>([&](auto done) {
-      service_for(market(), id)
-          .ask(id, typename A::Command{std::move(command)},
-               AskOptions{market().now() + patience_ms, if_version}, done);
-    });
+    return wait(ask_task(std::move(id), std::move(command), if_version));
   }
   template <class K>
   auto get(K id) {
-    using A = AggregateOf<K>;
-    return wait<Seen<A>>(
-        [&](auto done) { service_for(market(), id).get(id, market().now() + patience_ms, done); });
+    return wait(service_for(market(), id).get(id, market().now() + patience_ms));
   }
   Answered<Seen<Order>> pay(OrderId id, std::string payer, std::string token,
                             std::optional<PaymentId> payment = {}) {
     const auto key = payment.value_or(market().ids.new_payment_id(id.slot()));
-    return wait<Seen<Order>>([&](auto done) {
-      market().orders.pay(id, {key, {std::move(payer)}, std::move(token)},
-                          AskOptions{market().now() + patience_ms, {}}, done);
-    });
+    return wait(market().orders.pay(id, {key, {std::move(payer)}, std::move(token)},
+                                    AskOptions{market().now() + patience_ms, {}}));
   }
 
-  // Blocks until the callback was called.
-  template <class T, class F>
-  Answered<T> wait(F start) {
+  // Blocks until the task has ended.
+  template <class T>
+  Answered<T> wait(Task<T> task) {
     auto promise = std::make_shared<std::promise<Answered<T>>>();
     auto future = promise->get_future();
-    start(Callback<T>{[promise](Answered<T> answer) { promise->set_value(std::move(answer)); }});
+    std::move(task).start([promise](Answered<T> answer) { promise->set_value(std::move(answer)); });
     return future.get();
   }
 
@@ -170,6 +170,20 @@ template <>
 struct TestNode::Of<RequestKeyId> {
   using type = RequestKey;
 };
+
+// Starts `make_task()` for a `done` that must run on the node's thread, to block it or to throw
+// there. A task that succeeds before start() returns would call `done` on the test's thread, so
+// that answer is dropped and the task is made again.
+template <class MakeTask, class Done>
+void start_off_thread(MakeTask make_task, Done done) {
+  for (bool is_early = true; std::exchange(is_early, false);)
+    make_task().start([&is_early, test_thread = std::this_thread::get_id(), done](auto answer) {
+      if (answer && std::this_thread::get_id() == test_thread)
+        is_early = true;
+      else
+        done(std::move(answer));
+    });
+}
 
 // The rejection, or nullopt for an accepted command or a failure.
 template <class T>

@@ -112,12 +112,14 @@ inline const Layer* layer_of(std::string_view path) {
       {"http/views",
        {"http/views", "http/requests", "http/front", "service", "actors", "base"},
        {"actors/runtime"}},
+      // The shop waits with Task alone. The two headers that wait with asio are for other
+      // applications.
       {"http/routes",
        {"http/routes", "http/views", "http/requests", "http/front", "service", "actors", "base"},
-       {"actors/runtime"}},
+       {"actors/runtime", "service/ask.hpp", "http/front/await.hpp"}},
       {"server",
        {"server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
-       {}},
+       {"service/ask.hpp", "http/front/await.hpp"}},
       {"cli",
        {"cli", "server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
        {}},

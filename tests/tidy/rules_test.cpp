@@ -55,7 +55,7 @@ TEST_CASE("the two applications see the runtime, not each other") {
 TEST_CASE("what both applications' programs need knows neither") {
   for (const std::string path :
        {"examples/blog/main.cpp", "server/serve.cpp", "http/routes/accounts/users.cpp"})
-    CHECK(directions(path, "service/ask.hpp").empty());
+    CHECK(directions(path, "service/serving.hpp").empty());
   for (const std::string header : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions("service/serving.hpp", header).empty());
   for (const std::string header : {"actors/market/market.hpp", "http/requests/auth.hpp",
@@ -63,6 +63,17 @@ TEST_CASE("what both applications' programs need knows neither") {
     CHECK(directions("service/serving.hpp", header).size() == 1);
   for (const std::string path : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions(path, "service/ask.hpp").size() == 1);
+}
+
+TEST_CASE("the shop waits with tasks, and only other code with asio's awaitables") {
+  for (const std::string header : {"service/ask.hpp", "http/front/await.hpp"}) {
+    CAPTURE(header);
+    for (const std::string path :
+         {"actors/market/sales/checkout.cpp", "http/routes/accounts/users.cpp", "server/serve.cpp"})
+      CHECK(directions(path, header).size() == 1);
+    for (const std::string path : {"examples/blog/main.cpp", "service/cluster/cluster_routes.cpp"})
+      CHECK(directions(path, header).empty());
+  }
 }
 
 TEST_CASE("a listing in a document is a piece of a file") {

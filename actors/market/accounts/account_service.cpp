@@ -2,6 +2,7 @@
 
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/accounts/address_streams.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -100,21 +101,45 @@ class Service final : public AccountService {
     define_recent<RecentAccount>(queries);
   }
 
-  void ask(AccountKey id, Account::Command command, AskOptions options,
-           Callback<Seen<Account>> done) override {
-    if (!all_nodes_read(command)) return done(awaits_upgrade());
+  Task<Seen<Account>> ask(AccountKey id, Account::Command command, AskOptions options) override {
+    if (!all_nodes_read(command)) return answered<Seen<Account>>(awaits_upgrade());
     if (std::holds_alternative<Account::Update>(command) && !all_nodes_read_customer_records())
-      return done(failed_with(Failure::unavailable));
-    queries_.door().ask<Account>(std::move(id), std::move(command), options, std::move(done));
+      return answered<Seen<Account>>(failed_with(Failure::unavailable));
+    return ask_aggregate<Account>(queries_.door(), std::move(id), std::move(command), options);
   }
 
-  void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
-    queries_.door().get<Account>(std::move(id), deadline, std::move(done));
+  Task<Seen<Account>> get(AccountKey id, TimeMs deadline) override {
+    return read_aggregate<Account>(queries_.door(), std::move(id), deadline);
   }
 
+  Task<Seen<Account>> get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline) override {
+    return from_callback<Seen<Account>>(
+        [this, id = std::move(id), lag_ms_max, deadline](Callback<Seen<Account>> done) mutable {
+          read_recent(std::move(id), lag_ms_max, deadline, std::move(done));
+        });
+  }
+
+  Task<AccountRow> account_of(UserId user) override {
+    const auto id = OrderId::parse(user.text);
+    if (!id) co_return rejected_as(Rejection::not_found);
+    if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
+    if (all_nodes_read_release_0_4()) {
+      constexpr DurationMs wait_ms = 5'000;
+      const auto account = co_await attempt(get(user, queries_.runtime().clock.now_ms() + wait_ms));
+      if (account) co_return AccountRow{user, account->version, *account->state};
+      if (!is(account.error(), Rejection::not_found)) co_return tl::unexpected{account.error()};
+    }
+    co_return co_await first_of(AccountOf{*id});
+  }
+
+  Task<AddressHolder> holder_of(Email address) override {
+    return first_of(HolderOf{std::move(address.text)});
+  }
+
+ private:
   // Asks the leader's replica, so that the check depends on no node that get() would not need.
-  void get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline,
-                  Callback<Seen<Account>> done) override {
+  void read_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline,
+                   Callback<Seen<Account>> done) {
     Door& door = queries_.door();
     const ShardNumber shard = queries_.runtime().shards.shard_of(slot_of(id));
     const NodeNumber leader = queries_.runtime().leaders[shard];
@@ -133,34 +158,11 @@ class Service final : public AccountService {
                       });
   }
 
-  void account_of(UserId user, Callback<AccountRow> done) override {
-    const auto id = OrderId::parse(user.text);
-    if (!id) return done(rejected_as(Rejection::not_found));
-    if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-    if (!all_nodes_read_release_0_4()) return first_of(AccountOf{*id}, std::move(done));
-    constexpr DurationMs wait_ms = 5'000;
-    get(user, queries_.runtime().clock.now_ms() + wait_ms,
-        [this, user, id = *id, done = std::move(done)](const Answered<Seen<Account>>& account) {
-          if (account) return done(AccountRow{user, account->version, *account->state});
-          if (!is(account.error(), Rejection::not_found))
-            return done(tl::unexpected(account.error()));
-          first_of(AccountOf{id}, done);
-        });
-  }
-
-  void holder_of(Email address, Callback<AddressHolder> done) override {
-    first_of(HolderOf{std::move(address.text)}, std::move(done));
-  }
-
- private:
   template <class Query>
-  void first_of(Query query, Callback<typename Query::Item> done) {
-    auto first = [done = std::move(done)](Answered<Page<typename Query::Item>> page) {
-      if (!page) return done(tl::unexpected(page.error()));
-      if (page->rows.empty()) return done(rejected_as(Rejection::not_found));
-      done(std::move(page->rows.front()));
-    };
-    run_list(queries_, queries_.runtime(), std::move(query), std::move(first));
+  Task<typename Query::Item> first_of(Query query) {
+    auto page = co_await read_list(queries_, queries_.runtime(), std::move(query));
+    if (page.rows.empty()) co_return rejected_as(Rejection::not_found);
+    co_return std::move(page.rows.front());
   }
 
   RemoteQueries& queries_;

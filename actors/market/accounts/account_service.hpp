@@ -4,7 +4,7 @@
 #include <memory>
 #include <optional>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 
 namespace usher {
@@ -28,17 +28,15 @@ class AccountService {
  public:
   virtual ~AccountService() = default;
 
-  virtual void ask(AccountKey id, Account::Command command, AskOptions options,
-                   Callback<Seen<Account>> done) = 0;
-  virtual void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) = 0;
+  virtual Task<Seen<Account>> ask(AccountKey id, Account::Command command, AskOptions options) = 0;
+  virtual Task<Seen<Account>> get(AccountKey id, TimeMs deadline) = 0;
   // May miss writes of the last `lag_ms_max`, and usually activates no actor.
-  virtual void get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline,
-                          Callback<Seen<Account>> done) = 0;
+  virtual Task<Seen<Account>> get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline) = 0;
   // Also finds a closed account. For one that is named by its address, or an unknown user, it scans
   // the account names of one shard.
-  virtual void account_of(UserId user, Callback<AccountRow> done) = 0;
+  virtual Task<AccountRow> account_of(UserId user) = 0;
   // Reads the accounts of the address's slot. Use find_account() of registration.hpp instead.
-  virtual void holder_of(Email address, Callback<AddressHolder> done) = 0;
+  virtual Task<AddressHolder> holder_of(Email address) = 0;
 };
 
 [[nodiscard]] std::unique_ptr<AccountService> make_account_service(RemoteQueries& queries);

@@ -1,6 +1,7 @@
 #include "actors/market/accounts/audit_log.hpp"
 
 #include "actors/market/accounts/account_hosting.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
@@ -30,16 +31,17 @@ AuditLog::AuditLog(RemoteQueries& queries) : queries_(queries) {
   define_list<audit_query::AuditEntries>(queries, queries.runtime());
 }
 
-void AuditLog::ask(AuditId id, AuditEntry::Command command, AskOptions options,
-                   Callback<Seen<AuditEntry>> done) const {
-  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-  queries_.door().ask<AuditEntry>(id, std::move(command), options, std::move(done));
+Task<Seen<AuditEntry>> AuditLog::ask(AuditId id, AuditEntry::Command command,
+                                     AskOptions options) const {
+  if (!all_nodes_read_customer_records())
+    return answered<Seen<AuditEntry>>(failed_with(Failure::unavailable));
+  return ask_aggregate<AuditEntry>(queries_.door(), id, std::move(command), options);
 }
 
-void AuditLog::list(PageRequest page, Callback<Page<AuditRow>> done) const {
-  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-  run_list(queries_, queries_.runtime(), audit_query::AuditEntries{std::move(page)},
-           std::move(done));
+Task<Page<AuditRow>> AuditLog::list(PageRequest page) const {
+  if (!all_nodes_read_customer_records())
+    return answered<Page<AuditRow>>(failed_with(Failure::unavailable));
+  return read_list(queries_, queries_.runtime(), audit_query::AuditEntries{std::move(page)});
 }
 
 }  // namespace usher

@@ -1,7 +1,7 @@
 // The permanent record of the operator's actions.
 #pragma once
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
 
 namespace usher {
@@ -14,10 +14,9 @@ class AuditLog {
  public:
   explicit AuditLog(RemoteQueries& queries);
 
-  void ask(AuditId id, AuditEntry::Command command, AskOptions options,
-           Callback<Seen<AuditEntry>> done) const;
+  Task<Seen<AuditEntry>> ask(AuditId id, AuditEntry::Command command, AskOptions options) const;
   // Newest first.
-  void list(PageRequest page, Callback<Page<AuditRow>> done) const;
+  Task<Page<AuditRow>> list(PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

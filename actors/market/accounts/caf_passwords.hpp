@@ -15,25 +15,33 @@ class CafPasswords final : public PasswordService {
   CafPasswords(Door& door, caf::actor queue, ScryptParameters scrypt)
       : door_(door), queue_(std::move(queue)), scrypt_(scrypt) {}
 
-  void hash_password(const std::string& client, std::string password,
-                     Callback<std::string> done) override {
-    door_.run(queue_, client, std::move(done),
-              [password = std::move(password), scrypt = scrypt_]() -> Answered<std::string> {
-                auto hash = usher::hash_password(password, random_salt(), scrypt);
-                if (hash.empty()) return failed_with(Failure::unavailable);
-                return hash;
-              });
+  Task<std::string> hash_password(std::string client, std::string password) override {
+    return run<std::string>(
+        std::move(client),
+        [password = std::move(password), scrypt = scrypt_]() -> Answered<std::string> {
+          auto hash = usher::hash_password(password, random_salt(), scrypt);
+          if (hash.empty()) return failed_with(Failure::unavailable);
+          return hash;
+        });
   }
-  void verify_password(const std::string& client, std::string password, std::string hash,
-                       std::function<bool()> is_wanted, Callback<bool> done) override {
-    door_.run(queue_, client, std::move(done),
-              [password = std::move(password), hash = std::move(hash),
-               is_wanted = std::move(is_wanted), scrypt = scrypt_]() -> Answered<bool> {
-                return is_wanted() && usher::verify_password(password, hash, scrypt);
-              });
+  Task<bool> verify_password(std::string client, std::string password, std::string hash,
+                             std::function<bool()> is_wanted) override {
+    return run<bool>(std::move(client),
+                     [password = std::move(password), hash = std::move(hash),
+                      is_wanted = std::move(is_wanted), scrypt = scrypt_]() -> Answered<bool> {
+                       return is_wanted() && usher::verify_password(password, hash, scrypt);
+                     });
   }
 
  private:
+  template <class T, class Work>
+  Task<T> run(std::string client, Work work) {
+    return from_callback<T>(
+        [this, client = std::move(client), work = std::move(work)](Callback<T> done) mutable {
+          door_.run(queue_, client, std::move(done), std::move(work));
+        });
+  }
+
   Door& door_;
   const caf::actor queue_;
   const ScryptParameters scrypt_;

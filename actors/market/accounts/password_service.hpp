@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 
 namespace usher {
 
@@ -13,12 +13,11 @@ class PasswordService {
  public:
   virtual ~PasswordService() = default;
 
-  virtual void hash_password(const std::string& client, std::string password,
-                             Callback<std::string> done) = 0;
+  virtual Task<std::string> hash_password(std::string client, std::string password) = 0;
   // An empty hash takes as long as any other, and gives false. The worker calls `is_wanted` first,
   // and gives false at once if that does.
-  virtual void verify_password(const std::string& client, std::string password, std::string hash,
-                               std::function<bool()> is_wanted, Callback<bool> done) = 0;
+  virtual Task<bool> verify_password(std::string client, std::string password, std::string hash,
+                                     std::function<bool()> is_wanted) = 0;
 };
 
 }  // namespace usher

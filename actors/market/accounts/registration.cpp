@@ -11,20 +11,18 @@ namespace {
 // Each attempt fails only because another sign-up in the same slot has succeeded.
 constexpr int attempts_max = 16;
 
-Task<std::monostate> close_alias(Invocation call, UserId alias) {
+Task<> close_alias(Invocation call, UserId alias) {
   const Account::Command close = Account::Update{alias, Account::Change::close};
-  const auto closed = co_await task_of(call.market.accounts, &AccountService::ask, alias, close,
-                                       call.ask_options());
+  const auto closed = co_await attempt(call.market.accounts.ask(alias, close, call.ask_options()));
   if (!closed && !is(closed.error(), Rejection::not_found))
     co_return tl::unexpected{closed.error()};
-  co_return std::monostate{};
+  co_return {};
 }
 
 // The holder stays the alias while its account can still take the address.
 Task<AddressHolder> follow_alias(Invocation call, AddressHolder holder) {
   const Account::State alias = holder.account->state;
-  const auto owner = co_await task_of(call.market.accounts, &AccountService::get, *alias.alias_of,
-                                      call.deadline());
+  const auto owner = co_await attempt(call.market.accounts.get(*alias.alias_of, call.deadline()));
   if (!owner && !is(owner.error(), Rejection::not_found)) co_return tl::unexpected{owner.error()};
   if (owner && !owner->state->closed) {
     const Account::State& account = *owner->state;
@@ -34,8 +32,7 @@ Task<AddressHolder> follow_alias(Invocation call, AddressHolder holder) {
         (account.aliases && account.aliases->back() == alias.user))
       co_return holder;
   }
-  const auto closed = co_await close_alias(call, alias.user);
-  if (!closed) co_return tl::unexpected{closed.error()};
+  co_await close_alias(call, alias.user);
   holder.account.reset();
   co_return holder;
 }
@@ -43,14 +40,14 @@ Task<AddressHolder> follow_alias(Invocation call, AddressHolder holder) {
 Task<AddressHolder> holder_of(Invocation call, Email address) {
   AccountService& accounts = call.market.accounts;
   const AccountKey name{address};
-  const auto old = co_await task_of(accounts, &AccountService::get, name, call.deadline());
+  const auto old = co_await attempt(accounts.get(name, call.deadline()));
   if (!old && !is(old.error(), Rejection::not_found)) co_return tl::unexpected{old.error()};
   AddressHolder holder;
   if (old && !old->state->closed) holder.account = AccountRow{name, old->version, *old->state};
   if (holder.account || !all_nodes_read_release_0_4()) co_return holder;
-  auto found = co_await task_of(accounts, &AccountService::holder_of, address);
-  if (!found || !found->account || !found->account->state.alias_of) co_return found;
-  co_return co_await follow_alias(call, *std::move(found));
+  auto found = co_await accounts.holder_of(address);
+  if (!found.account || !found.account->state.alias_of) co_return found;
+  co_return co_await follow_alias(call, std::move(found));
 }
 
 // Nodes learn of cluster version 13 at different times, so one may name an account by its address
@@ -59,29 +56,22 @@ Task<AddressHolder> holder_of(Invocation call, Email address) {
 Task<Seen<Account>> withdraw(Invocation call, AccountKey key, Account::SignUp sign_up) {
   const Account::Command close =
       Account::Update{sign_up.user, Account::Change::close, sign_up.password_hash};
-  const auto closed =
-      co_await task_of(call.market.accounts, &AccountService::ask, key, close, call.ask_options());
-  if (!closed) co_return closed;
+  co_await call.market.accounts.ask(key, close, call.ask_options());
   co_return failed_with(Failure::unavailable);
 }
 
 Task<Seen<Account>> open_by_address(Invocation call, Email address, Account::SignUp sign_up) {
-  auto opened = co_await task_of(call.market.accounts, &AccountService::ask, address, sign_up,
-                                 call.ask_options());
-  if (!opened) co_return opened;
+  auto opened = co_await call.market.accounts.ask(address, sign_up, call.ask_options());
   const RequestKeyId first = sign_up_place(slot_of_text(address.text), 0);
-  const auto claimed =
-      co_await task_of(call.market.request_keys, &RequestKeys::get, first, call.deadline());
+  const auto claimed = co_await attempt(call.market.request_keys.get(first, call.deadline()));
   if (!claimed) co_return opened;
   co_return co_await withdraw(call, address, sign_up);
 }
 
 Task<Seen<Account>> open_by_id(Invocation call, Email address, Account::SignUp sign_up) {
   AccountService& accounts = call.market.accounts;
-  auto opened =
-      co_await task_of(accounts, &AccountService::ask, sign_up.user, sign_up, call.ask_options());
-  if (!opened) co_return opened;
-  const auto old = co_await task_of(accounts, &AccountService::get, address, call.deadline());
+  auto opened = co_await accounts.ask(sign_up.user, sign_up, call.ask_options());
+  const auto old = co_await attempt(accounts.get(address, call.deadline()));
   if (!old || old->state->closed) co_return opened;
   co_return co_await withdraw(call, sign_up.user, sign_up);
 }
@@ -91,10 +81,9 @@ Task<Seen<Account>> open_by_id(Invocation call, Email address, Account::SignUp s
 
 Task<AccountRow> find_account(Invocation call, Email address) {
   auto holder = co_await registration::holder_of(call, address);
-  if (!holder) co_return tl::unexpected{holder.error()};
-  if (!holder->account || holder->account->state.alias_of)
+  if (!holder.account || holder.account->state.alias_of)
     co_return rejected_as(Rejection::not_found);
-  co_return *std::move(holder->account);
+  co_return *std::move(holder.account);
 }
 
 Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp sign_up) {
@@ -102,12 +91,11 @@ Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp
     sign_up.language.reset();
     co_return co_await registration::open_by_address(call, address, sign_up);
   }
-  for (int attempt = 0; attempt < registration::attempts_max; ++attempt) {
+  for (int attempts = 0; attempts < registration::attempts_max; ++attempts) {
     const auto holder = co_await registration::holder_of(call, address);
-    if (!holder) co_return tl::unexpected{holder.error()};
-    if (holder->account) co_return rejected_as(Rejection::email_in_use);
-    sign_up.registration = Account::Registration{address.text, holder->accounts_in_slot};
-    auto opened = co_await registration::open_by_id(call, address, sign_up);
+    if (holder.account) co_return rejected_as(Rejection::email_in_use);
+    sign_up.registration = Account::Registration{address.text, holder.accounts_in_slot};
+    auto opened = co_await attempt(registration::open_by_id(call, address, sign_up));
     if (opened || !is(opened.error(), Rejection::already_exists)) co_return opened;
   }
   co_return failed_with(Failure::unavailable);
@@ -116,34 +104,29 @@ Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp
 Task<Seen<Account>> change_address(Invocation call, AccountRow account, Email address,
                                    std::string email) {
   AccountService& accounts = call.market.accounts;
-  const auto other = co_await find_account(call, address);
+  const auto other = co_await attempt(find_account(call, address));
   if (other) co_return rejected_as(Rejection::email_in_use);
   if (!is(other.error(), Rejection::not_found)) co_return tl::unexpected{other.error()};
   const UserId alias{call.market.ids.new_order_id(slot_of_text(address.text)).hex()};
   const Account::Command add = Account::AddAlias{alias};
-  auto step = co_await task_of(accounts, &AccountService::ask, account.id, add, call.ask_options());
-  if (!step) co_return step;
+  co_await accounts.ask(account.id, add, call.ask_options());
   Account::SignUp claim{alias, {}, {}};
   claim.alias_of = account.state.user;
-  step = co_await open_account(call, address, claim);
-  if (!step) co_return step;
+  co_await open_account(call, address, claim);
   const Account::Command change =
       Account::ChangeAddress{alias, address.text, email, account.state.password_hash};
-  step = co_await task_of(accounts, &AccountService::ask, account.id, change, call.ask_options());
+  auto step = co_await attempt(accounts.ask(account.id, change, call.ask_options()));
   // An alias that stays open is closed by the next look at its address, or with the account.
-  if (step) static_cast<void>(co_await close_aliases(call, account.state));
+  if (step) co_await attempt(close_aliases(call, account.state));
   if (!step && std::holds_alternative<Rejection>(step.error().why))
-    static_cast<void>(co_await registration::close_alias(call, alias));
+    co_await attempt(registration::close_alias(call, alias));
   co_return step;
 }
 
-Task<std::monostate> close_aliases(Invocation call, Account::State account) {
+Task<> close_aliases(Invocation call, Account::State account) {
   const auto aliases = account.aliases.value_or(std::vector<UserId>{});
-  for (const UserId& alias : aliases) {
-    auto closed = co_await registration::close_alias(call, alias);
-    if (!closed) co_return closed;
-  }
-  co_return std::monostate{};
+  for (const UserId& alias : aliases) co_await registration::close_alias(call, alias);
+  co_return {};
 }
 
 std::vector<AccountKey> keys_of(const UserId& user, const std::vector<Email>& names) {

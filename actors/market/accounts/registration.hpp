@@ -19,6 +19,6 @@ Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp
 // The caller has proof that the user reads the new address's mail. It ends all sessions.
 Task<Seen<Account>> change_address(Invocation call, AccountRow account, Email address,
                                    std::string email);
-Task<std::monostate> close_aliases(Invocation call, Account::State account);
+Task<> close_aliases(Invocation call, Account::State account);
 
 }  // namespace usher

@@ -139,22 +139,19 @@ AdmissionLists::AdmissionLists(RemoteQueries& queries, const ListReaders& reader
   define_list<admission_query::MissedTakedowns>(queries, readers);
 }
 
-void AdmissionLists::tickets(TicketSelection selection, PageRequest page,
-                             Callback<Page<TicketRow>> done) const {
-  run_list(queries_, readers_, admission_query::SoldTickets{std::move(selection), std::move(page)},
-           std::move(done));
+Task<Page<TicketRow>> AdmissionLists::tickets(TicketSelection selection, PageRequest page) const {
+  return read_list(queries_, readers_,
+                   admission_query::SoldTickets{std::move(selection), std::move(page)});
 }
 
-void AdmissionLists::takedowns(Takedown kind, PageRequest page,
-                               Callback<Page<TicketId>> done) const {
+Task<Page<TicketId>> AdmissionLists::takedowns(Takedown kind, PageRequest page) const {
   if (kind == Takedown::show)
-    return run_list(queries_, readers_, admission_query::ShowTakedowns{std::move(page)},
-                    std::move(done));
-  run_list(queries_, readers_, admission_query::Takedowns{std::move(page)}, std::move(done));
+    return read_list(queries_, readers_, admission_query::ShowTakedowns{std::move(page)});
+  return read_list(queries_, readers_, admission_query::Takedowns{std::move(page)});
 }
 
-void AdmissionLists::missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) const {
-  run_list(queries_, readers_, admission_query::MissedTakedowns{std::move(page)}, std::move(done));
+Task<Page<OrderRow>> AdmissionLists::missed_takedowns(PageRequest page) const {
+  return read_list(queries_, readers_, admission_query::MissedTakedowns{std::move(page)});
 }
 
 }  // namespace usher

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/task.hpp"
 
 namespace usher {
 
@@ -10,11 +11,11 @@ class AdmissionLists {
   // Defines the queries. Both arguments must outlive this object.
   AdmissionLists(RemoteQueries& queries, const ListReaders& readers);
 
-  void tickets(TicketSelection selection, PageRequest page, Callback<Page<TicketRow>> done) const;
+  Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page) const;
   enum class Takedown { ticket, show };
   // A show is given as a ticket id with its bytes, as hidden_listings.hpp keeps it.
-  void takedowns(Takedown kind, PageRequest page, Callback<Page<TicketId>> done) const;
-  void missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) const;
+  Task<Page<TicketId>> takedowns(Takedown kind, PageRequest page) const;
+  Task<Page<OrderRow>> missed_takedowns(PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

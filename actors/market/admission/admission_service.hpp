@@ -1,4 +1,4 @@
-// Codes, keys, staff links and takedowns. Callbacks behave as in market.hpp. While a cluster still
+// Codes, keys, staff links and takedowns. Tasks behave as in market.hpp. While a cluster still
 // has nodes of an older version, calls fail with Failure::unavailable.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/market/admission/key_ring.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/tickets/door_staff.hpp"
 #include "actors/market/market.hpp"
 
@@ -46,33 +47,30 @@ class AdmissionService {
   virtual ~AdmissionService() = default;
 
   // For its buyer, all tickets of a complete order. For others, those that they hold, or not_owner.
-  virtual void passes_of(OrderId order, UserId user, TimeMs deadline,
-                         Callback<std::vector<Pass>> done) = 0;
+  virtual Task<std::vector<Pass>> passes_of(OrderId order, UserId user, TimeMs deadline) = 0;
   // not_owner unless the user is the last holder.
-  virtual void pass_of(TicketId ticket, UserId user, TimeMs deadline, Callback<Pass> done) = 0;
+  virtual Task<Pass> pass_of(TicketId ticket, UserId user, TimeMs deadline) = 0;
   // Removes the codes of transferred tickets if ShopRules::transfer_needs_confirmation is set and
   // the user's address is not confirmed. The two calls above have done so.
-  virtual void withhold_codes(UserId user, std::vector<Pass> passes,
-                              Callback<std::vector<Pass>> done) = 0;
+  virtual Task<std::vector<Pass>> withhold_codes(UserId user, std::vector<Pass> passes) = 0;
   // Newest first. `page.limit` counts what is examined, so a page may have any number of rows.
-  virtual void tickets(TicketSelection selection, PageRequest page,
-                       Callback<Page<TicketRow>> done) = 0;
+  virtual Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page) = 0;
 
   [[nodiscard]] virtual KeyRing& keys() = 0;
 
   // The link of this token, or not_found.
-  virtual void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) = 0;
-  virtual void staff(UserId seller, TimeMs deadline, Callback<Seen<DoorStaff>> done) = 0;
+  virtual Task<StaffLink> staff_link(std::string token, TimeMs deadline) = 0;
+  virtual Task<Seen<DoorStaff>> staff(UserId seller, TimeMs deadline) = 0;
   // One record. Use staff_links.hpp, which keeps a link and its copy together.
-  virtual void change_staff(DoorStaffId record, DoorStaff::Command command, TimeMs deadline,
-                            Callback<Seen<DoorStaff>> done) = 0;
+  virtual Task<Seen<DoorStaff>> change_staff(DoorStaffId record, DoorStaff::Command command,
+                                             TimeMs deadline) = 0;
 
   // Also cancels the ticket's unpaid order, unless a payment is in flight.
-  virtual void take_down(TicketId ticket, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
+  virtual Task<Seen<Ticket>> take_down(TicketId ticket, TimeMs deadline) = 0;
   // The orders that a takedown ended below cluster version 13. It is paged like tickets().
-  virtual void missed_takedowns(PageRequest page, Callback<Page<OrderRow>> done) = 0;
+  virtual Task<Page<OrderRow>> missed_takedowns(PageRequest page) = 0;
   // Brings hidden_listings.hpp up to date with the shards that this node does not store.
-  virtual void refresh_takedowns(Callback<std::monostate> done) = 0;
+  virtual Task<> refresh_takedowns() = 0;
 };
 
 // The pass of the ticket's holder. It fails if this node cannot decrypt the key that signs its

@@ -15,27 +15,21 @@ namespace usher {
 namespace gift_steps {
 namespace {
 
+// This is a coroutine so that its deadline counts from when it is started.
 Task<Seen<Ticket>> change(Invocation call, TicketId id, Ticket::Command command) {
-  co_return co_await task_of(call.market.tickets, &TicketService::ask, id, command,
-                             call.ask_options());
+  co_return co_await call.market.tickets.ask(id, command, call.ask_options());
 }
 
 // The ticket itself checks its holder, unless only its order knows who that is.
 Task<Seen<Ticket>> read_for_giver(Invocation call, TicketId id) {
-  auto ticket = co_await task_of(call.market.tickets, &TicketService::get, id, call.deadline());
-  if (!ticket) co_return ticket;
-  const Ticket::Hold* sale = ticket->state->sale();
+  auto ticket = co_await call.market.tickets.get(id, call.deadline());
+  const Ticket::Hold* sale = ticket.state->sale();
   if (!sale) co_return rejected_as(Rejection::not_owner);
-  if (!sale->holder) {
-    const auto order = co_await read_own_order(call, sale->order);
-    if (!order) co_return tl::unexpected{order.error()};
-  }
+  if (!sale->holder) co_await read_own_order(call, sale->order);
   if (sale->transferred && sale->holder == call.user() &&
       call.market.rules.transfer_needs_confirmation) {
-    const auto own =
-        co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
-    if (!own) co_return tl::unexpected{own.error()};
-    if (!own->state.confirmed) co_return rejected_as(Rejection::address_unconfirmed);
+    const auto own = co_await call.market.accounts.account_of(call.user());
+    if (!own.state.confirmed) co_return rejected_as(Rejection::address_unconfirmed);
   }
   co_return ticket;
 }
@@ -43,15 +37,13 @@ Task<Seen<Ticket>> read_for_giver(Invocation call, TicketId id) {
 }  // namespace
 }  // namespace gift_steps
 
-Task<std::monostate> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets,
-                                std::string email) {
+Task<> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets, std::string email) {
   if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   Mail::Queue mail{{MailKind::gift, call.user(), gift.hex(), {}, {}, tickets.size()}, email};
   std::vector<Task<Seen<Ticket>>> offers;
   for (const TicketId& id : tickets) {
     const auto read = co_await gift_steps::read_for_giver(call, id);
-    if (!read) co_return tl::unexpected{read.error()};
-    const Ticket::State& ticket = *read->state;
+    const Ticket::State& ticket = *read.state;
     const Ticket::Command offer = Ticket::OfferGift{{call.user(), ticket.sale()->order}, gift};
     if (const auto decided = Ticket::decide(&ticket, offer, call.market.now()); !decided)
       co_return rejected_as(decided.error());
@@ -60,41 +52,36 @@ Task<std::monostate> offer_gift(Invocation call, GiftId gift, std::vector<Ticket
     if (title.empty()) title = ticket.listing.title;
     if (title != ticket.listing.title && !title.ends_with(", ...")) title += ", ...";
   }
-  const auto offered = co_await usher::all_of(std::move(offers));
-  if (!offered) co_return tl::unexpected{offered.error()};
-  if (email.empty()) co_return std::monostate{};
-  const auto queued = co_await task_of(call.market.outbox, &MailOutbox::ask, MailId{gift.bytes()},
-                                       mail, call.ask_options());
-  if (!queued) co_return tl::unexpected{queued.error()};
-  co_return std::monostate{};
+  co_await usher::all_of(std::move(offers));
+  if (email.empty()) co_return {};
+  co_await call.market.outbox.ask(MailId{gift.bytes()}, mail, call.ask_options());
+  co_return {};
 }
 
 Task<std::vector<TicketRow>> tickets_of_gift(Invocation call, GiftId gift) {
   const TicketSelection offered{TicketSelection::Kind::received_by, taker_of(gift)};
   const PageRequest all{gift_tickets_max, {}, gift.hex()};
-  auto page = co_await task_of(call.market.admission, &AdmissionService::tickets, offered, all);
-  if (!page) co_return tl::unexpected{page.error()};
-  std::erase_if(page->rows, [](const TicketRow& row) { return !row.state.is_offered_as_gift(); });
-  if (page->rows.empty()) co_return rejected_as(Rejection::gift_not_open);
+  auto page = co_await call.market.admission.tickets(offered, all);
+  std::erase_if(page.rows, [](const TicketRow& row) { return !row.state.is_offered_as_gift(); });
+  if (page.rows.empty()) co_return rejected_as(Rejection::gift_not_open);
   // A blocked account can pass nothing on, not even by a link from before the block.
-  const UserId holder = page->rows.front().state.sale()->holder.value();
-  const auto giver = co_await task_of(call.market.accounts, &AccountService::account_of, holder);
+  const UserId holder = page.rows.front().state.sale()->holder.value();
+  const auto giver = co_await attempt(call.market.accounts.account_of(holder));
   if (!giver && !is(giver.error(), Rejection::not_found)) co_return tl::unexpected{giver.error()};
   if (giver && giver->state.blocked) co_return rejected_as(Rejection::gift_not_open);
-  co_return std::move(page->rows);
+  co_return std::move(page.rows);
 }
 
 Task<std::size_t> accept_gift(Invocation call, GiftId gift) {
   const auto tickets = co_await tickets_of_gift(call, gift);
-  if (!tickets) co_return tl::unexpected{tickets.error()};
-  if (tickets->front().state.sale()->holder == call.user())
+  if (tickets.front().state.sale()->holder == call.user())
     co_return rejected_as(
         Rejection::gift_not_open,
         "These tickets are already yours. Send the link to the person who is to get them");
   const Ticket::Command accept =
       Ticket::AcceptGift{gift, call.user(), CodeId{call.market.ids.new_ticket_id().bytes()}};
   std::vector<Task<Seen<Ticket>>> each;
-  for (const TicketRow& row : *tickets) each.push_back(gift_steps::change(call, row.id, accept));
+  for (const TicketRow& row : tickets) each.push_back(gift_steps::change(call, row.id, accept));
   co_return co_await usher::all_of(std::move(each));
 }
 

@@ -16,8 +16,7 @@ inline constexpr std::size_t gift_tickets_max = 100;
 
 // Offers nothing if one of the tickets cannot be given. Unless `email` is empty, the link is mailed
 // there. A repeat finishes what a failure has left undone.
-Task<std::monostate> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets,
-                                std::string email);
+Task<> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets, std::string email);
 // These two are for whoever has the link. Without a ticket to take, they are rejected as
 // gift_not_open.
 Task<std::vector<TicketRow>> tickets_of_gift(Invocation call, GiftId gift);

@@ -33,20 +33,15 @@ Answered<std::vector<TicketId>> tickets_to_give_back(const std::vector<Pass>& pa
 
 Task<Seen<Order>> give_back(Invocation call, OrderId id, RefundRequest request) {
   Market& market = call.market;
-  const auto order = co_await task_of(market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return order;
-  const Order::Payment* payment = order->state->captured_payment();
+  const auto order = co_await market.orders.get(id, call.deadline());
+  const Order::Payment* payment = order.state->captured_payment();
   if (payment && payment->find_refund(request.id)) co_return order;  // a repeat
-  const auto passes = co_await task_of(market.admission, &AdmissionService::passes_of, id,
-                                       call.user(), call.deadline());
-  if (!passes) co_return tl::unexpected{passes.error()};
-  auto tickets = tickets_to_give_back(*passes, request.tickets);
-  if (!tickets) co_return tl::unexpected{tickets.error()};
-  if (tickets->empty()) co_return order;
-  const RefundRequest checked{request.id, call.user(), *std::move(tickets), /*relist=*/true,
+  const auto passes = co_await market.admission.passes_of(id, call.user(), call.deadline());
+  auto tickets = co_await tickets_to_give_back(passes, request.tickets);
+  if (tickets.empty()) co_return order;
+  const RefundRequest checked{request.id, call.user(), std::move(tickets), /*relist=*/true,
                               /*by_holder=*/true};
-  co_return co_await task_of(market.payments, &PaymentService::refund, id, checked,
-                             call.deadline());
+  co_return co_await market.payments.refund(id, checked, call.deadline());
 }
 
 }  // namespace usher

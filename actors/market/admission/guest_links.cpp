@@ -10,7 +10,7 @@ namespace guest_links {
 namespace {
 
 Task<Seen<TicketKeys>> keys_of_shop(const Invocation& call, bool may_be_cached) {
-  return task_of(call.market.admission.keys(), &KeyRing::get, may_be_cached, call.deadline());
+  return call.market.admission.keys().get(may_be_cached, call.deadline());
 }
 
 std::string secret_of(const SigningKey& key) {
@@ -32,19 +32,16 @@ Answered<SignedId> read_with(const TicketKeys::State& ring, std::string_view tok
 
 Task<std::string> guest_token(Invocation call, SignedId link) {
   const auto ring = co_await guest_links::keys_of_shop(call, /*may_be_cached=*/true);
-  if (!ring) co_return tl::unexpected{ring.error()};
-  const SigningKey& key = ring->state->signer_of(CodeId{link.id.bytes()});
+  const SigningKey& key = ring.state->signer_of(CodeId{link.id.bytes()});
   if (!key.has_seed()) co_return failed_with(Failure::unavailable);
   co_return signed_id(guest_links::secret_of(key), TokenKind::guest, link.id, link.epoch);
 }
 
 Task<SignedId> read_guest_token(Invocation call, std::string token) {
   auto ring = co_await guest_links::keys_of_shop(call, /*may_be_cached=*/true);
-  if (!ring) co_return tl::unexpected{ring.error()};
-  if (auto link = guest_links::read_with(*ring->state, token)) co_return link;
+  if (auto link = guest_links::read_with(*ring.state, token)) co_return link;
   ring = co_await guest_links::keys_of_shop(call, /*may_be_cached=*/false);  // the key may be new
-  if (!ring) co_return tl::unexpected{ring.error()};
-  co_return guest_links::read_with(*ring->state, token);
+  co_return guest_links::read_with(*ring.state, token);
 }
 
 }  // namespace usher

@@ -6,6 +6,7 @@
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -65,46 +66,43 @@ Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_poi
   return copy_;
 }
 
-void KeyRing::get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+Task<Seen<TicketKeys>> KeyRing::get(bool may_be_cached, TimeMs deadline) {
+  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   const auto asked_at = Steady::now();
   std::unique_lock lock{mutex_};
   const Seen<TicketKeys> last = copy_;
   const bool is_recent = asked_at < expires_;
   lock.unlock();
-  if (may_be_cached && is_recent && last.state) return done(last);
-  auto then = [this, asked_at, deadline, last,
-               done = std::move(done)](const Answered<Seen<TicketKeys>>& ring) {
-    const Runtime& runtime = queries_.runtime();
-    if (ring) return done(learn(*ring, asked_at + std::chrono::milliseconds{lag_ms_max}));
-    if (std::holds_alternative<Rejection>(ring.error().why))
-      return change(
-          TicketKeys::Add{new_signing_key(runtime.clock.now_ms()), /*only_as_first=*/true},
-          deadline, done);
-    // No key can be revoked without that shard either.
-    const bool is_silent = runtime.directory.is_placed() && runtime.leaders[shard_] == 0;
-    done(is_silent && last.state ? last : ring);
-  };
-  queries_.door().get<TicketKeys>({}, deadline, std::move(then));
+  if (may_be_cached && is_recent && last.state) co_return last;
+  const auto ring = co_await attempt(read_aggregate<TicketKeys>(queries_.door(), {}, deadline));
+  if (ring) co_return learn(*ring, asked_at + std::chrono::milliseconds{lag_ms_max});
+  const Runtime& runtime = queries_.runtime();
+  if (std::holds_alternative<Rejection>(ring.error().why)) {
+    const TicketKeys::Command add =
+        TicketKeys::Add{new_signing_key(runtime.clock.now_ms()), /*only_as_first=*/true};
+    co_return co_await change(add, deadline);
+  }
+  // No key can be revoked without that shard either.
+  const bool is_silent = runtime.directory.is_placed() && runtime.leaders[shard_] == 0;
+  if (is_silent && last.state) co_return last;
+  co_return ring;
 }
 
-void KeyRing::change(TicketKeys::Command command, TimeMs deadline,
-                     Callback<Seen<TicketKeys>> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+Task<Seen<TicketKeys>> KeyRing::change(TicketKeys::Command command, TimeMs deadline) {
+  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   auto* add = std::get_if<TicketKeys::Add>(&command);
   if (add && !data_keys_.empty() && all_nodes_read_release_0_4()) {
     auto& seed = add->key.seed;
     std::string sealed =
         seal(key_ring::secret_from(data_keys_.front()), std::string{seed.begin(), seed.end()});
-    if (sealed.empty()) return done(failed_with(Failure::unavailable));
+    if (sealed.empty()) co_return failed_with(Failure::unavailable);
     add->key.sealed_seed = std::move(sealed);
     seed = {};
   }
-  queries_.door().ask<TicketKeys>(
-      {}, std::move(command), {deadline, {}},
-      [this, done = std::move(done)](const Answered<Seen<TicketKeys>>& ring) {
-        done(ring ? learn(*ring) : ring);
-      });
+  const AskOptions options{deadline, {}};
+  const auto ring =
+      co_await ask_aggregate<TicketKeys>(queries_.door(), {}, std::move(command), options);
+  co_return learn(ring);
 }
 
 void KeyRing::refresh() {
@@ -117,7 +115,7 @@ void KeyRing::refresh() {
   if (runtime.leaders[shard_] != 0) {
     // This also creates the first key, before an outage could prevent that.
     if (!runtime.journal.holds(shard_))
-      get(/*may_be_cached=*/false, runtime.clock.now_ms() + lag_ms_max, [](const auto&) {});
+      get(/*may_be_cached=*/false, runtime.clock.now_ms() + lag_ms_max).start([](const auto&) {});
     return;
   }
   std::unique_lock lock{mutex_};

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/tickets/ticket_keys.hpp"
 #include "persistence/journal.hpp"
 
@@ -33,8 +33,8 @@ class KeyRing {
   KeyRing(RemoteQueries& queries, std::vector<std::string> data_keys);
 
   // Creates the first key if there is none. An unreadable key has no seed.
-  void get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done);
-  void change(TicketKeys::Command command, TimeMs deadline, Callback<Seen<TicketKeys>> done);
+  Task<Seen<TicketKeys>> get(bool may_be_cached, TimeMs deadline);
+  Task<Seen<TicketKeys>> change(TicketKeys::Command command, TimeMs deadline);
 
   // Call about once a second. It keeps the copy recent and, while the keys' shard has no leader,
   // sends it to the other nodes, which may have restarted. It may read from the disk.

@@ -59,28 +59,24 @@ Answered<Page<OrderRow>> read_missed_takedowns(const Journal& journal, const Pag
   return found;
 }
 
-Task<std::monostate> tell_of_missed_takedowns(Invocation call) {
+Task<> tell_of_missed_takedowns(Invocation call) {
   constexpr std::size_t tickets_per_page = 100;
   PageRequest wanted{tickets_per_page, {}, "upgrade"};
   do {
-    const auto page =
-        co_await task_of(call.market.admission, &AdmissionService::missed_takedowns, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const OrderRow& order : page->rows) {
+    const auto page = co_await call.market.admission.missed_takedowns(wanted);
+    for (const OrderRow& order : page.rows) {
       const MailRequest notice{.kind = MailKind::hold_ended,
                                .to = order.state.buyer,
                                .about = order.id.hex(),
                                .title = order.state.ticket.title,
                                .is_late = true};
       const Mail::Command queue = Mail::Queue{notice, {}, order.id};
-      const auto queued =
-          co_await task_of(call.market.outbox, &MailOutbox::ask, takedown_history::notice_id(order),
-                           queue, call.ask_options());
-      if (!queued) co_return tl::unexpected{queued.error()};
+      co_await call.market.outbox.ask(takedown_history::notice_id(order), queue,
+                                      call.ask_options());
     }
-    wanted.after = page->next;
+    wanted.after = page.next;
   } while (wanted.after);
-  co_return std::monostate{};
+  co_return {};
 }
 
 }  // namespace usher

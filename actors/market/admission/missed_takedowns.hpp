@@ -2,8 +2,6 @@
 // cancelled it, so nobody is mailed. The ticket's history tells which hold that was.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
@@ -19,6 +17,6 @@ class ShardScan;
                                                              const ShardScan& scan);
 
 // Mails each of those buyers once. It can be interrupted and repeated.
-Task<std::monostate> tell_of_missed_takedowns(Invocation call);
+Task<> tell_of_missed_takedowns(Invocation call);
 
 }  // namespace usher

@@ -25,13 +25,11 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
   if (!decided && decided.error() == Rejection::payment_disputed)
     co_return refusal_during(Ticket::Restriction::dispute);
   if (!decided || (offer.by_payout && all_nodes_read_release_0_4())) co_return offer;
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, pass.order, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  if (const auto restriction = restriction_of(*order->state, pass.id))
+  const auto order = co_await call.market.orders.get(pass.order, call.deadline());
+  if (const auto restriction = restriction_of(*order.state, pass.id))
     co_return refusal_during(*restriction);
-  const Order::Payment* payment = order->state->captured_payment();
-  if (!offer.by_payout && payment && offer.price > refundable(*order->state, *payment))
+  const Order::Payment* payment = order.state->captured_payment();
+  if (!offer.by_payout && payment && offer.price > refundable(*order.state, *payment))
     co_return rejected_as(
         Rejection::resale_price_too_high,
         "Part of your payment was refunded, and the price cannot be more than the rest");
@@ -44,18 +42,16 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
   if (order_of_guest(call.user()))
     co_return rejected_as(Rejection::account_required,
                           "Add the order to an account to resell a ticket");
-  const auto reconciled = co_await require_reconciled(call);
-  if (!reconciled) co_return tl::unexpected{reconciled.error()};
+  co_await require_reconciled(call);
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
   if (!pass.ticket.listing.show) co_return co_await if_order_allows(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
-  if (!show) co_return tl::unexpected{show.error()};
-  if (!show->is_upcoming) co_return rejected_as(Rejection::resale_closed);
-  if (show->is_stopped)
+  if (!show.is_upcoming) co_return rejected_as(Rejection::resale_closed);
+  if (show.is_stopped)
     co_return rejected_as(Rejection::resale_closed,
                           "The seller has stopped the sale, so tickets cannot be resold for now");
-  offer.cap_percent = show->resale_cap_percent;
-  offer.until = show->trade_ends_at;
+  offer.cap_percent = show.resale_cap_percent;
+  offer.until = show.trade_ends_at;
   co_return co_await if_order_allows(call, pass, offer);
 }
 

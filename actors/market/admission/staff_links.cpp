@@ -12,13 +12,11 @@ namespace staff_links {
 namespace {
 
 Task<Seen<DoorStaff>> change(Invocation call, DoorStaffId record, DoorStaff::Command command) {
-  return task_of(call.market.admission, &AdmissionService::change_staff, record, std::move(command),
-                 call.deadline());
+  return call.market.admission.change_staff(record, std::move(command), call.deadline());
 }
 
 Task<Seen<DoorStaff>> read(Invocation call, UserId seller) {
-  return task_of(call.market.admission, &AdmissionService::staff, std::move(seller),
-                 call.deadline());
+  return call.market.admission.staff(std::move(seller), call.deadline());
 }
 
 const StaffLink* find(const DoorStaff::State& staff, const StaffLinkId& id) {
@@ -28,14 +26,14 @@ const StaffLink* find(const DoorStaff::State& staff, const StaffLinkId& id) {
 }
 
 // A link of an earlier release has no copy.
-Task<std::monostate> remove_copy(Invocation call, StaffLink link) {
+Task<> remove_copy(Invocation call, StaffLink link) {
   const DoorStaffId copy = record_for(link.staff);
-  if (copy == door_staff_of(link.staff.seller)) co_return std::monostate{};
+  if (copy == door_staff_of(link.staff.seller)) co_return {};
   const DoorStaff::Command revoke = DoorStaff::Revoke{link.id};
-  const auto removed = co_await change(call, copy, revoke);
+  const auto removed = co_await attempt(change(call, copy, revoke));
   if (!removed && !is(removed.error(), Rejection::not_found))
     co_return tl::unexpected{removed.error()};
-  co_return std::monostate{};
+  co_return {};
 }
 
 }  // namespace
@@ -54,31 +52,28 @@ DoorStaffId record_for(const Ticket::Staff& staff) {
 Task<Seen<DoorStaff>> grant_staff_link(Invocation call, DoorStaffId named, StaffLink link) {
   const DoorStaffId own = door_staff_of(link.staff.seller);
   const DoorStaff::Command grant = DoorStaff::Grant{link};
-  auto listed = co_await staff_links::change(call, own, grant);
-  if (!listed || named == own) co_return listed;
-  const auto copied = co_await staff_links::change(call, named, grant);
+  auto granted = co_await staff_links::change(call, own, grant);
+  if (named == own) co_return granted;
+  const auto copied = co_await attempt(staff_links::change(call, named, grant));
   if (!copied) co_return failed_with(Failure::unknown);
   // A revocation between the two writes has found no copy to remove.
-  listed = co_await staff_links::read(call, link.staff.seller);
+  auto listed = co_await attempt(staff_links::read(call, link.staff.seller));
   if (!listed) co_return failed_with(Failure::unknown);
   if (staff_links::find(*listed->state, link.id)) co_return listed;
-  const auto removed = co_await staff_links::remove_copy(call, link);
+  const auto removed = co_await attempt(staff_links::remove_copy(call, link));
   if (!removed) co_return failed_with(Failure::unknown);
   co_return listed;
 }
 
 Task<Seen<DoorStaff>> revoke_staff_link(Invocation call, UserId seller, StaffLinkId id) {
   const auto listed = co_await staff_links::read(call, seller);
-  if (!listed) co_return listed;
-  const StaffLink* link = staff_links::find(*listed->state, id);
+  const StaffLink* link = staff_links::find(*listed.state, id);
   if (!link) co_return rejected_as(Rejection::not_found);
-  const auto removed = co_await staff_links::remove_copy(call, *link);
-  if (!removed) co_return tl::unexpected{removed.error()};
+  co_await staff_links::remove_copy(call, *link);
   const DoorStaff::Command revoke = DoorStaff::Revoke{id};
   const auto revoked = co_await staff_links::change(call, door_staff_of(seller), revoke);
-  if (!revoked) co_return revoked;
   // The link's grant may have written the copy in between, and have found the link still listed.
-  const auto removed_again = co_await staff_links::remove_copy(call, *link);
+  const auto removed_again = co_await attempt(staff_links::remove_copy(call, *link));
   if (!removed_again) co_return failed_with(Failure::unknown);
   co_return revoked;
 }

@@ -12,17 +12,16 @@ Task<Seen<Ticket>> undo_admission(Invocation call, TicketId id, Ticket::UndoChec
   if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   const Ticket::Command command = std::move(undo);
   const AskOptions options{call.deadline(), if_version};
-  auto ticket = co_await task_of(call.market.tickets, &TicketService::ask, id, command, options);
-  if (!ticket || !all_nodes_read_release_0_4()) co_return ticket;
-  const Ticket::State& state = *ticket->state;
+  auto ticket = co_await call.market.tickets.ask(id, command, options);
+  if (!all_nodes_read_release_0_4()) co_return ticket;
+  const Ticket::State& state = *ticket.state;
   const Ticket::Hold* sale = state.sale();
   if (!sale || state.admission || state.resales.empty()) co_return ticket;
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, sale->order, call.deadline());
+  const auto order = co_await attempt(call.market.orders.get(sale->order, call.deadline()));
   if (!order) co_return failed_with(Failure::unknown);
   if (!order->state->find_return(id)) co_return ticket;
-  const auto cleared =
-      co_await clear_order(call.market, order->state->clearer(), sale->order, call.deadline());
+  const auto cleared = co_await attempt(clear_order(
+      call.market, order->state->clearer(), sale->order, call.deadline(), /*refund=*/std::nullopt));
   if (!cleared) co_return failed_with(Failure::unknown);
   co_return ticket;
 }

@@ -7,6 +7,7 @@
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/list_query.hpp"
 #include "actors/market/core/seller_rows.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -156,28 +157,28 @@ AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
   define_lists<FoundOrders, Addresses, Movements>(queries, *readers_);
 }
 
-void AudienceService::find(UserId seller, std::string text, std::optional<ShowId> show,
-                           Callback<Page<OrderRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<OrderRow>{});
-  run_list(queries_, *readers_,
-           audience_query::FoundOrders{std::move(seller), std::move(text), show}, std::move(done));
+Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
+                                           std::optional<ShowId> show) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<OrderRow>>(Page<OrderRow>{});
+  return read_list(queries_, *readers_,
+                   audience_query::FoundOrders{std::move(seller), std::move(text), show});
 }
 
-void AudienceService::addresses_of(std::vector<UserId> users,
-                                   Callback<Page<UserAddress>> done) const {
+Task<Page<UserAddress>> AudienceService::addresses_of(std::vector<UserId> users) const {
   std::set<OrderId> ids;
   for (const UserId& user : users)
     if (const auto id = OrderId::parse(user.text)) ids.insert(*id);
-  if (ids.empty() || !all_nodes_read_release_0_4()) return done(Page<UserAddress>{});
-  run_list(queries_, *readers_, audience_query::Addresses{{ids.begin(), ids.end()}},
-           std::move(done));
+  if (ids.empty() || !all_nodes_read_release_0_4())
+    return answered<Page<UserAddress>>(Page<UserAddress>{});
+  return read_list(queries_, *readers_, audience_query::Addresses{{ids.begin(), ids.end()}});
 }
 
-void AudienceService::movements_in(SellerPeriod period, PageRequest page,
-                                   Callback<Page<CounterMovement>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<CounterMovement>{});
-  run_list(queries_, *readers_, audience_query::Movements{std::move(period), std::move(page)},
-           std::move(done));
+Task<Page<CounterMovement>> AudienceService::movements_in(SellerPeriod period,
+                                                          PageRequest page) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Page<CounterMovement>>(Page<CounterMovement>{});
+  return read_list(queries_, *readers_,
+                   audience_query::Movements{std::move(period), std::move(page)});
 }
 
 }  // namespace usher

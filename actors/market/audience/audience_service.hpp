@@ -1,4 +1,4 @@
-// The lists behind a seller's search, export and cash report. Callbacks behave as in market.hpp.
+// The lists behind a seller's search, export and cash report. Tasks behave as in market.hpp.
 // Below cluster version 13 they are empty.
 #pragma once
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 
 namespace usher {
@@ -48,13 +48,11 @@ class AudienceService {
   AudienceService(RemoteQueries& queries, RunningTotals& totals);
 
   // Orders for the seller's shows, by their contact, a document's number or a gateway's id.
-  void find(UserId seller, std::string text, std::optional<ShowId> show,
-            Callback<Page<OrderRow>> done) const;
+  Task<Page<OrderRow>> find(UserId seller, std::string text, std::optional<ShowId> show) const;
   // Users without an open account are left out.
-  void addresses_of(std::vector<UserId> users, Callback<Page<UserAddress>> done) const;
+  Task<Page<UserAddress>> addresses_of(std::vector<UserId> users) const;
   // Oldest first.
-  void movements_in(SellerPeriod period, PageRequest page,
-                    Callback<Page<CounterMovement>> done) const;
+  Task<Page<CounterMovement>> movements_in(SellerPeriod period, PageRequest page) const;
 
   struct Readers;  // what the queries read
 

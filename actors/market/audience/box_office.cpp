@@ -15,12 +15,10 @@ namespace box_office {
 namespace {
 
 // A closed account could not get its new ticket. One that closes after this look has a claim.
-Task<std::monostate> check_holders(Invocation call, OrderId id, UserId buyer,
-                                   std::vector<WantedMove> moves) {
+Task<> check_holders(Invocation call, OrderId id, UserId buyer, std::vector<WantedMove> moves) {
   std::set<UserId> holders;
   for (const WantedMove& move : moves) {
-    const auto ticket =
-        co_await task_of(call.market.tickets, &TicketService::get, move.from, call.deadline());
+    const auto ticket = co_await attempt(call.market.tickets.get(move.from, call.deadline()));
     if (!ticket && !is(ticket.error(), Rejection::not_found))
       co_return tl::unexpected{ticket.error()};
     const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
@@ -28,8 +26,7 @@ Task<std::monostate> check_holders(Invocation call, OrderId id, UserId buyer,
   }
   holders.erase(guest_of(id));
   const auto open = co_await addresses_of(call, holders);
-  if (!open) co_return tl::unexpected{open.error()};
-  if (open->size() == holders.size()) co_return std::monostate{};
+  if (open.size() == holders.size()) co_return {};
   co_return rejected_as(Rejection::seat_not_movable,
                         "The holder's account is closed, so a new ticket could not be delivered");
 }
@@ -39,18 +36,13 @@ Task<std::monostate> check_holders(Invocation call, OrderId id, UserId buyer,
 
 Task<Seen<Order>> move_buyer(Invocation call, OrderId id, std::vector<WantedMove> moves) {
   const auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (!sale) co_return tl::unexpected{sale.error()};
-  const auto allowed = co_await authorise(call, Action::sell_at_counter, sale->first_seller());
-  if (!allowed) co_return tl::unexpected{allowed.error()};
-  const auto reachable =
-      co_await box_office::check_holders(call, id, sale->order.state->buyer, moves);
-  if (!reachable) co_return tl::unexpected{reachable.error()};
+  co_await authorise(call, Action::sell_at_counter, sale.first_seller());
+  co_await box_office::check_holders(call, id, sale.order.state->buyer, moves);
   const Allocator::Command move = Allocator::Move{
       id, std::move(moves), CodeId{call.market.ids.new_payment_id(id.slot()).bytes()}};
-  const auto moved = co_await task_of(call.market.allocation, &AllocationService::allocate,
-                                      sale->order.state->clearer(), move, call.deadline());
-  if (!moved) co_return tl::unexpected{moved.error()};
-  co_return Seen<Order>{moved->version, {moved->state, &moved->state->order.value()}};
+  const auto moved =
+      co_await call.market.allocation.allocate(sale.order.state->clearer(), move, call.deadline());
+  co_return Seen<Order>{moved.version, {moved.state, &moved.state->order.value()}};
 }
 
 }  // namespace usher

@@ -14,10 +14,8 @@ namespace contacts {
 namespace {
 
 Task<Seen<Order>> assign(Invocation call, ShowId show, Allocator::Command command) {
-  const auto done = co_await task_of(call.market.allocation, &AllocationService::allocate, show,
-                                     command, call.deadline());
-  if (!done) co_return tl::unexpected{done.error()};
-  co_return Seen<Order>{done->version, {done->state, &done->state->order.value()}};
+  const auto done = co_await call.market.allocation.allocate(show, command, call.deadline());
+  co_return Seen<Order>{done.version, {done.state, &done.state->order.value()}};
 }
 
 // What the box office has printed stays valid when it adds a first address.
@@ -30,8 +28,8 @@ bool is_correction(const Order::State& order, const std::string& email) {
 Task<Seen<Order>> store(const Invocation& call, OrderId id, const Order::State& order,
                         Contact contact) {
   if (!is_correction(order, contact.email))
-    return task_of(call.market.orders, &OrderService::ask, id,
-                   Order::Command{Order::SetContact{std::move(contact)}}, call.ask_options());
+    return call.market.orders.ask(id, Order::Command{Order::SetContact{std::move(contact)}},
+                                  call.ask_options());
   const CodeId code{call.market.ids.new_payment_id(id.slot()).bytes()};
   return assign(
       call, order.clearer(),
@@ -42,12 +40,9 @@ Task<Seen<Order>> store(const Invocation& call, OrderId id, const Order::State& 
 // For the operator, the buyer and the seller's box office.
 Task<Seen<Order>> supported_order(Invocation call, OrderId id) {
   const auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (!sale) co_return tl::unexpected{sale.error()};
-  if (!call.caller.is_operator && !may(call.caller, Action::view_order, sale->order.state->buyer)) {
-    const auto allowed = co_await authorise(call, Action::sell_at_counter, sale->first_seller());
-    if (!allowed) co_return tl::unexpected{allowed.error()};
-  }
-  co_return sale->order;
+  if (!call.caller.is_operator && !may(call.caller, Action::view_order, sale.order.state->buyer))
+    co_await authorise(call, Action::sell_at_counter, sale.first_seller());
+  co_return sale.order;
 }
 
 }  // namespace
@@ -55,23 +50,19 @@ Task<Seen<Order>> supported_order(Invocation call, OrderId id) {
 
 Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
   const auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (!sale) co_return tl::unexpected{sale.error()};
-  const Order::State& order = *sale->order.state;
+  const Order::State& order = *sale.order.state;
   const bool is_allowed = may(call.caller, Action::view_order, order.buyer) ||
                           (call.caller.is_operator && contact == Contact{});
   if (!is_allowed) {
     if (!order.counter()) co_return rejected_as(Rejection::not_owner);
-    const auto allowed = co_await authorise(call, Action::sell_at_counter, sale->seller);
-    if (!allowed) co_return tl::unexpected{allowed.error()};
+    co_await authorise(call, Action::sell_at_counter, sale.seller);
   }
   const bool is_online_guest = order.guest && order_of_guest(order.buyer);
   if (is_online_guest && contact == Contact{} && !order.has_ended())
     co_return rejected_as(Rejection::contact_not_changeable, "Pay or cancel the order first");
   if (is_online_guest && contact == Contact{} && !call.caller.is_operator) {
-    const auto waits =
-        co_await task_of(call.market.outbox, &MailOutbox::has_tickets_for, order.buyer);
-    if (!waits) co_return tl::unexpected{waits.error()};
-    if (*waits)
+    const auto waits = co_await call.market.outbox.has_tickets_for(order.buyer);
+    if (waits)
       co_return rejected_as(
           Rejection::contact_not_changeable,
           "Your tickets are still being mailed. Try again when they have arrived");
@@ -82,8 +73,7 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
 
 Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email) {
   auto order = co_await contacts::supported_order(call, id);
-  if (!order) co_return order;
-  const auto before = order->state;
+  const auto before = order.state;
   if (!order_of_guest(before->buyer) && !(before->guest && call.caller.is_operator))
     co_return rejected_as(Rejection::contact_not_changeable,
                           "The order belongs to an account, whose owner can change its address");
@@ -93,16 +83,14 @@ Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email
 }
 
 Task<Seen<Order>> claim_order(Invocation call, OrderId id, TimeMs link_at) {
-  auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return order;
+  auto order = co_await call.market.orders.get(id, call.deadline());
   const Allocator::Assign join{id, guest_of(id), call.user(), link_at};
-  co_return co_await contacts::assign(call, order->state->clearer(), join);
+  co_return co_await contacts::assign(call, order.state->clearer(), join);
 }
 
 Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   auto read = co_await contacts::supported_order(call, id);
-  if (!read) co_return read;
-  const Order::State& order = *read->state;
+  const Order::State& order = *read.state;
   if (order.status != Order::Status::complete || order.is_called_off ||
       order.returns.size() == order.places())
     co_return rejected_as(Rejection::mail_not_resendable, "The order has no valid tickets");
@@ -112,9 +100,7 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
                                            order.ticket.title, order.total(), order.places()},
                                           {},
                                           id};
-  const auto queued =
-      co_await task_of(call.market.outbox, &MailOutbox::ask, mail, queue, call.ask_options());
-  if (!queued) co_return tl::unexpected{queued.error()};
+  co_await call.market.outbox.ask(mail, queue, call.ask_options());
   co_return read;
 }
 

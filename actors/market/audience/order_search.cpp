@@ -29,46 +29,41 @@ bool has_failed(const Answered<T>& answer) {
   return !answer && std::holds_alternative<Failure>(answer.error().why);
 }
 
-Task<std::monostate> each_ticket(Invocation call, ShowId show, TicketVisit visit) {
+Task<> each_ticket(Invocation call, ShowId show, TicketVisit visit) {
   PageRequest wanted{rows_per_page, {}, "audience"};
   do {
-    const auto page = co_await task_of(call.market.shows, &ShowService::tickets_of, show, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    if (!std::ranges::all_of(page->rows, std::cref(visit))) break;
-    wanted.after = page->next;
+    const auto page = co_await call.market.shows.tickets_of(show, wanted);
+    if (!std::ranges::all_of(page.rows, std::cref(visit))) break;
+    wanted.after = page.next;
   } while (wanted.after);
-  co_return std::monostate{};
+  co_return {};
 }
 
 // What the account has bought from this seller, or has been given.
 Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
   const Email name{mailbox_name(address)};
-  const auto account = co_await find_account(call, name);
+  const auto account = co_await attempt(find_account(call, name));
   if (has_failed(account)) co_return tl::unexpected{account.error()};
   Ids ids;
   if (!account) co_return ids;
   const UserId user = account->state.user;
   PageRequest wanted{rows_per_page, {}, seller.text};
   do {
-    const auto page = co_await task_of(call.market.orders, &OrderService::orders_of, user, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const OrderRow& row : page->rows)
+    const auto page = co_await call.market.orders.orders_of(user, wanted);
+    for (const OrderRow& row : page.rows)
       if (is_searched(row.state, seller, {})) ids.insert(row.id);
-    wanted.after = page->next;
+    wanted.after = page.next;
   } while (wanted.after);
   const TicketSelection gifts{TicketSelection::Kind::received_by, user};
-  const auto received =
-      co_await task_of(call.market.admission, &AdmissionService::tickets, gifts, wanted);
-  if (!received) co_return tl::unexpected{received.error()};
-  for (const TicketRow& row : received->rows)
+  const auto received = co_await call.market.admission.tickets(gifts, wanted);
+  for (const TicketRow& row : received.rows)
     if (row.state.sale() && (seller.text.empty() || row.state.listing.owner == seller))
       ids.insert(row.state.sale()->order);
   co_return ids;
 }
 
 Task<Ids> by_ticket(Invocation call, TicketId id) {
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::get, id, call.deadline());
+  const auto ticket = co_await attempt(call.market.tickets.get(id, call.deadline()));
   if (has_failed(ticket)) co_return tl::unexpected{ticket.error()};
   Ids ids;
   if (!ticket) co_return ids;
@@ -86,15 +81,13 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
     ShowSearch recent;
     recent.from = call.market.now() - running_ms_max;
     recent.page = wanted;
-    auto listing = seller.text.empty()
-                       ? task_of(call.market.shows, &ShowService::search, recent)
-                       : task_of(call.market.shows, &ShowService::shows_of, seller, wanted);
-    const auto page = co_await listing;
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const ShowRow& row : page->rows)
+    auto listing = seller.text.empty() ? call.market.shows.search(recent)
+                                       : call.market.shows.shows_of(seller, wanted);
+    const auto page = co_await std::move(listing);
+    for (const ShowRow& row : page.rows)
       if (row.state.was_published && call.market.now() < row.state.details.occasion().end())
         by_start.emplace(row.state.details.starts_at, row.id);
-    wanted.after = page->next;
+    wanted.after = page.next;
   } while (wanted.after);
   std::vector<ShowId> shows;
   for (const auto& each : by_start) shows.push_back(each.second);
@@ -129,25 +122,23 @@ std::string printed_reference(const TicketKeys::State& keys, const TicketRow& ro
 
 Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
                             std::optional<ShowId> only) {
-  Answered<std::vector<ShowId>> shows = std::vector<ShowId>(1, only.value_or(ShowId{}));
+  std::vector<ShowId> shows(1, only.value_or(ShowId{}));
   if (!only) shows = co_await shows_not_over(call, seller);
-  if (!shows) co_return tl::unexpected{shows.error()};
-  const auto keys = co_await task_of(call.market.admission.keys(), &KeyRing::get,
-                                     /*may_be_cached=*/true, call.deadline());
-  if (!keys) co_return tl::unexpected{keys.error()};
+  const auto keys =
+      co_await call.market.admission.keys().get(/*may_be_cached=*/true, call.deadline());
   Ids ids;
   std::size_t examined = 0;
   const std::string wanted = folded(text);
   const TicketVisit look = [&](const TicketRow& row) {
     const bool is_named = wanted.find('-') == std::string::npos
                               ? row.state.sale() && row.id.hex().ends_with(wanted)
-                              : folded(printed_reference(*keys->state, row)) == wanted;
+                              : folded(printed_reference(*keys.state, row)) == wanted;
     if (is_named) ids.insert(row.state.sale()->order);
     return ids.empty() && ++examined < reference_tickets_max;
   };
-  for (const ShowId& show : *shows) {
+  for (const ShowId& show : shows) {
     if (!ids.empty() || examined >= reference_tickets_max) break;
-    const auto read = co_await each_ticket(call, show, look);
+    const auto read = co_await attempt(each_ticket(call, show, look));
     if (has_failed(read)) co_return tl::unexpected{read.error()};
   }
   co_return ids;
@@ -167,7 +158,7 @@ Task<Ids> by_seat(Invocation call, ShowId show, std::string text) {
       (is_named(seat.section) ? in_section : anywhere).insert(row.state.sale()->order);
     return true;
   };
-  const auto read = co_await each_ticket(call, show, look);
+  const auto read = co_await attempt(each_ticket(call, show, look));
   if (has_failed(read)) co_return tl::unexpected{read.error()};
   co_return in_section.empty() ? anywhere : in_section;
 }
@@ -177,7 +168,7 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   if (const auto code = TicketCode::parse(text)) co_return co_await by_ticket(call, code->ticket);
   if (const auto id = TicketId::parse(text)) {
     auto ids = co_await by_ticket(call, *id);
-    if (ids) ids->emplace(id->bytes());
+    ids.emplace(id->bytes());
     co_return ids;
   }
   if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
@@ -187,7 +178,7 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   if (show && is_unknown && text.find(' ') != std::string::npos &&
       text.find_first_of("0123456789") != std::string::npos) {
     auto seated = co_await by_seat(call, *show, text);
-    if (!seated || !seated->empty()) co_return seated;
+    if (!seated.empty()) co_return seated;
   }
   if (!reference.empty()) co_return co_await by_door_reference(call, seller, reference, show);
   co_return Ids{};
@@ -198,17 +189,14 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
 
 Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
                                           std::optional<ShowId> show) {
-  auto indexed = co_await task_of(call.market.audience, &AudienceService::find, seller, text, show);
-  if (!indexed) co_return tl::unexpected{indexed.error()};
+  auto indexed = co_await call.market.audience.find(seller, text, show);
   const auto ids =
-      co_await order_search::by_form_of_text(call, seller, text, show, indexed->rows.empty());
-  if (!ids) co_return tl::unexpected{ids.error()};
-  std::vector<OrderRow> rows = std::move(indexed->rows);
+      co_await order_search::by_form_of_text(call, seller, text, show, indexed.rows.empty());
+  std::vector<OrderRow> rows = std::move(indexed.rows);
   std::size_t added = 0;
-  for (auto id = ids->rbegin(); id != ids->rend() && added < AudienceService::found_max; ++id) {
+  for (auto id = ids.rbegin(); id != ids.rend() && added < AudienceService::found_max; ++id) {
     if (std::ranges::count(rows, *id, &OrderRow::id) > 0) continue;
-    const auto order =
-        co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
+    const auto order = co_await attempt(call.market.orders.get(*id, call.deadline()));
     if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
     if (!order || !is_searched(*order->state, seller, show)) continue;
     rows.push_back({*id, order->version, *order->state});
@@ -224,10 +212,8 @@ Task<std::vector<UserId>> guests_with(Invocation call, UserId seller, std::strin
   constexpr std::size_t address_bytes_max = 1'024;
   std::vector<UserId> guests;
   if (email.size() > address_bytes_max || email.find('@') == std::string::npos) co_return guests;
-  const auto found =
-      co_await task_of(call.market.audience, &AudienceService::find, seller, email, show);
-  if (!found) co_return tl::unexpected{found.error()};
-  for (const OrderRow& row : found->rows)
+  const auto found = co_await call.market.audience.find(seller, email, show);
+  for (const OrderRow& row : found.rows)
     if (row.state.contact && mailbox_name(row.state.contact->email) == mailbox_name(trimmed(email)))
       guests.push_back(row.state.buyer);
   co_return guests;
@@ -239,10 +225,8 @@ Task<Addresses> addresses_of(Invocation call, std::set<UserId> users) {
     std::vector<UserId> some;
     while (!users.empty() && some.size() < AudienceService::users_max)
       some.push_back(std::move(users.extract(users.begin()).value()));
-    const auto page =
-        co_await task_of(call.market.audience, &AudienceService::addresses_of, std::move(some));
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const UserAddress& each : page->rows) found.emplace(each.user, each.email);
+    const auto page = co_await call.market.audience.addresses_of(std::move(some));
+    for (const UserAddress& each : page.rows) found.emplace(each.user, each.email);
   }
   co_return found;
 }
@@ -253,23 +237,19 @@ Task<HolderCounts> count_holders(Invocation call, ShowId show) {
     if (row.state.valid_code()) holders.insert(row.state.sale()->holder.value_or(row.state.buyer));
     return true;
   };
-  const auto read = co_await order_search::each_ticket(call, show, add);
-  if (!read) co_return tl::unexpected{read.error()};
+  co_await order_search::each_ticket(call, show, add);
   const auto accounts = co_await addresses_of(call, holders);
-  if (!accounts) co_return tl::unexpected{accounts.error()};
-  std::size_t reached = accounts->size();
+  std::size_t reached = accounts.size();
   PageRequest wanted{order_search::rows_per_page, {}, "audience"};
   const auto is_guest = [](const UserId& each) { return order_of_guest(each).has_value(); };
   for (bool has_more = std::ranges::any_of(holders, is_guest); has_more;) {
-    const auto page =
-        co_await task_of(call.market.ledger, &LedgerService::paid_orders_of, show, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const OrderRow& row : page->rows)
+    const auto page = co_await call.market.ledger.paid_orders_of(show, wanted);
+    for (const OrderRow& row : page.rows)
       if (row.state.contact && !row.state.contact->email.empty() &&
           holders.contains(row.state.buyer))
         ++reached;
-    wanted.after = page->next;
-    has_more = page->next.has_value();
+    wanted.after = page.next;
+    has_more = page.next.has_value();
   }
   co_return HolderCounts{reached, holders.size() - reached};
 }

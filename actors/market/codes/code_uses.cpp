@@ -15,8 +15,7 @@ namespace {
 constexpr std::size_t checks_at_once = 200;
 
 Task<Seen<Voucher>> tell(const Invocation& call, const VoucherId& id, Voucher::Command command) {
-  return task_of(call.market.vouchers, &VoucherService::ask, id, std::move(command),
-                 call.ask_options());
+  return call.market.vouchers.ask(id, std::move(command), call.ask_options());
 }
 
 bool was_placed_by(const Order::State& order, const OrderId& attempt) {
@@ -25,8 +24,7 @@ bool was_placed_by(const Order::State& order, const OrderId& attempt) {
 
 // It is overdue, so an order that does not exist can no longer be placed (V2).
 Task<Seen<Voucher>> check(Invocation call, VoucherId id, Voucher::Reservation reserved) {
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, reserved.order, call.deadline());
+  const auto order = co_await attempt(call.market.orders.get(reserved.order, call.deadline()));
   if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
   Voucher::Command outcome = Voucher::Settle{reserved.attempt, false};
   if (order && was_placed_by(*order->state, reserved.attempt)) {
@@ -52,50 +50,43 @@ Answered<void> FoundCode::check(TimeMs now) const {
 }
 
 Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
-  const auto seen =
-      co_await task_of(call.market.shows, &ShowService::get_recent, show, call.deadline());
-  if (!seen) co_return tl::unexpected{seen.error()};
-  if (!seen->state->was_published || seen->state->is_taken_down)
+  const auto seen = co_await call.market.shows.get_recent(show, call.deadline());
+  if (!seen.state->was_published || seen.state->is_taken_down)
     co_return rejected_as(Rejection::not_found);
-  const VoucherId id = voucher_named(seen->state->seller, text);
-  const auto found =
-      co_await task_of(call.market.vouchers, &VoucherService::get, id, call.deadline());
+  const VoucherId id = voucher_named(seen.state->seller, text);
+  const auto found = co_await attempt(call.market.vouchers.get(id, call.deadline()));
   if (!found && !is(found.error(), Rejection::not_found)) co_return tl::unexpected{found.error()};
-  if (!found || !found->state->terms.is_for(show, *seen->state))
+  if (!found || !found->state->terms.is_for(show, *seen.state))
     co_return rejected_as(Rejection::unknown_code);
-  co_return FoundCode{id, found->state, seen->state};
+  co_return FoundCode{id, found->state, seen.state};
 }
 
 Task<Seen<Allocator>> hold_with_code(Invocation call, ShowId show, Allocator::Hold hold,
                                      FoundCode code) {
-  if (auto valid = code.check(call.market.now()); !valid) co_return tl::unexpected{valid.error()};
+  co_await code.check(call.market.now());
   const TimeMs place_by = call.deadline() + call.step_ms;
   UsedCode used{code.id, code.voucher->text, {}};
   if (code.voucher->terms.uses_max) {
     used.attempt = call.market.ids.new_order_id(show.slot());
     const Voucher::Command reserve = Voucher::Reserve{*used.attempt, hold.order, place_by};
-    const auto reserved = co_await code_uses::tell(call, code.id, reserve);
-    if (!reserved) co_return tl::unexpected{reserved.error()};
+    co_await code_uses::tell(call, code.id, reserve);
   }
   hold.grant = Grant{used, code.voucher->terms, place_by};
   const Allocator::Command command = std::move(hold);
-  auto held = co_await task_of(call.market.allocation, &AllocationService::allocate, show, command,
-                               call.deadline());
+  auto held = co_await attempt(call.market.allocation.allocate(show, command, call.deadline()));
   if (!used.attempt) co_return held;
   // After a failure the order may exist all the same, so the reminder decides.
   const bool is_unused = held ? !code_uses::was_placed_by(held->state->order.value(), *used.attempt)
                               : std::holds_alternative<Rejection>(held.error().why);
   const Voucher::Command release = Voucher::Settle{*used.attempt, false};
-  if (is_unused) static_cast<void>(co_await code_uses::tell(call, code.id, release));
+  if (is_unused) co_await attempt(code_uses::tell(call, code.id, release));
   co_return held;
 }
 
 Task<std::size_t> check_uses(Invocation call, VoucherId id) {
-  const auto voucher =
-      co_await task_of(call.market.vouchers, &VoucherService::get, id, call.deadline());
-  if (!voucher) co_return tl::unexpected{voucher.error()};
+  const auto voucher = co_await call.market.vouchers.get(id, call.deadline());
   std::vector<Task<Seen<Voucher>>> checks;
-  for (const Voucher::Reservation& each : voucher->state->reservations)
+  for (const Voucher::Reservation& each : voucher.state->reservations)
     if (each.check_at <= call.market.now() && checks.size() < code_uses::checks_at_once)
       checks.push_back(code_uses::check(call, id, each));
   co_return co_await usher::all_of(std::move(checks));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/codes/voucher_hosting.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/sealing.hpp"
@@ -46,23 +47,25 @@ VoucherService::VoucherService(RemoteQueries& queries) : queries_(queries) {
   define_list<voucher_query::OfSeller>(queries, queries.runtime());
 }
 
-void VoucherService::ask(VoucherId id, Voucher::Command command, AskOptions options,
-                         Callback<Seen<Voucher>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  queries_.door().ask<Voucher>(id, std::move(command), options, std::move(done));
+Task<Seen<Voucher>> VoucherService::ask(VoucherId id, Voucher::Command command,
+                                        AskOptions options) const {
+  if (!all_nodes_read_release_0_4()) return answered<Seen<Voucher>>(awaits_upgrade());
+  return ask_aggregate<Voucher>(queries_.door(), id, std::move(command), options);
 }
 
-void VoucherService::get(VoucherId id, TimeMs deadline, Callback<Seen<Voucher>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
-  if (auto known = queries_.door().peek<Voucher>(id)) return done(*std::move(known));
-  queries_.door().get<Voucher>(id, deadline, std::move(done));
+Task<Seen<Voucher>> VoucherService::get(VoucherId id, TimeMs deadline) const {
+  return from_callback<Seen<Voucher>>(
+      [&door = queries_.door(), id, deadline](Callback<Seen<Voucher>> done) {
+        if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
+        if (auto known = door.peek<Voucher>(id)) return done(*std::move(known));
+        door.get<Voucher>(id, deadline, std::move(done));
+      });
 }
 
-void VoucherService::vouchers_of(UserId seller, PageRequest page,
-                                 Callback<Page<VoucherRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<VoucherRow>{});
-  run_list(queries_, queries_.runtime(),
-           voucher_query::OfSeller{std::move(seller), std::move(page)}, std::move(done));
+Task<Page<VoucherRow>> VoucherService::vouchers_of(UserId seller, PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<VoucherRow>>(Page<VoucherRow>{});
+  return read_list(queries_, queries_.runtime(),
+                   voucher_query::OfSeller{std::move(seller), std::move(page)});
 }
 
 }  // namespace usher

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/voucher.hpp"
 
 namespace usher {
@@ -19,11 +19,10 @@ class VoucherService {
  public:
   explicit VoucherService(RemoteQueries& queries);
 
-  void ask(VoucherId id, Voucher::Command command, AskOptions options,
-           Callback<Seen<Voucher>> done) const;
-  void get(VoucherId id, TimeMs deadline, Callback<Seen<Voucher>> done) const;
+  Task<Seen<Voucher>> ask(VoucherId id, Voucher::Command command, AskOptions options) const;
+  Task<Seen<Voucher>> get(VoucherId id, TimeMs deadline) const;
   // Newest first.
-  void vouchers_of(UserId seller, PageRequest page, Callback<Page<VoucherRow>> done) const;
+  Task<Page<VoucherRow>> vouchers_of(UserId seller, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

@@ -8,6 +8,7 @@
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -79,12 +80,21 @@ Answered<Page<HistoryEntry<A>>> history_page(const Runtime& runtime, const typen
   return Page<HistoryEntry<A>>{*std::move(entries), {}};
 }
 
+// run_list() as a task. `queries` and `context` must outlive it.
+template <class Query, class Context>
+Task<Page<typename Query::Item>> read_list(RemoteQueries& queries, const Context& context,
+                                           Query query) {
+  using Rows = Page<typename Query::Item>;
+  return from_callback<Rows>(
+      [&queries, &context, query = std::move(query)](Callback<Rows> done) mutable {
+        run_list(queries, context, std::move(query), std::move(done));
+      });
+}
+
 template <class R>
-Callback<Page<R>> rows_only(Callback<std::vector<R>> done) {
-  return [done = std::move(done)](Answered<Page<R>> page) {
-    if (!page) return done(tl::unexpected(std::move(page.error())));
-    done(std::move(page->rows));
-  };
+Task<std::vector<R>> rows_only(Task<Page<R>> reading) {
+  auto page = co_await std::move(reading);
+  co_return std::move(page.rows);
 }
 
 template <class... Queries, class Context>

@@ -16,9 +16,9 @@ namespace usher {
 class RequestKeys {
  public:
   virtual ~RequestKeys() = default;
-  virtual void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
-                   Callback<Seen<RequestKey>> done) = 0;
-  virtual void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) = 0;
+  virtual Task<Seen<RequestKey>> ask(RequestKeyId id, RequestKey::Command command,
+                                     AskOptions options) = 0;
+  virtual Task<Seen<RequestKey>> get(RequestKeyId id, TimeMs deadline) = 0;
 };
 
 // The first half of SHA-256. No two lists of parts hash the same bytes.
@@ -45,7 +45,6 @@ struct Claim {
 };
 
 // Durable before it answers. Without a key: just the proposed id.
-void claim(Market& market, const MadeOnce& once, RequestKey::AnyId proposed, Callback<Claim> done);
 Task<Claim> claim(Market& market, MadeOnce once, RequestKey::AnyId proposed);
 
 }  // namespace usher

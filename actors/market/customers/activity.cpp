@@ -21,51 +21,44 @@ Step each_row(Invocation call, UserId user, Read<Row> read, Visit<Row> visit) {
   PageRequest wanted{rows_per_page, {}, user.text};
   do {
     auto page = co_await read(wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (Row& row : page->rows) {
-      const auto visited = co_await visit(call, user, std::move(row));
-      if (!visited) co_return visited;
-    }
-    wanted.after = page->next;
+    for (Row& row : page.rows) co_await visit(call, user, std::move(row));
+    wanted.after = page.next;
   } while (wanted.after);
-  co_return std::monostate{};
+  co_return {};
 }
 
 Step each_sold(const Invocation& call, const TicketSelection& selection, Visit<TicketRow> visit) {
   const auto read = [call, selection](const PageRequest& page) {
-    return task_of(call.market.admission, &AdmissionService::tickets, selection, page);
+    return call.market.admission.tickets(selection, page);
   };
   return each_row<TicketRow>(call, selection.user, read, visit);
 }
 
 Step leave_list(Invocation call, UserId user, ShowId show) {
   const Allocator::Command leave = Allocator::LeaveList{std::move(user)};
-  const auto left = co_await task_of(call.market.allocation, &AllocationService::allocate, show,
-                                     leave, call.deadline());
-  if (!left) co_return tl::unexpected{left.error()};
-  co_return std::monostate{};
+  co_await call.market.allocation.allocate(show, leave, call.deadline());
+  co_return {};
 }
 
 }  // namespace
 
 Step each_order(Invocation call, UserId user, Visit<OrderRow> visit) {
   const auto read = [call, user](const PageRequest& page) {
-    return task_of(call.market.orders, &OrderService::orders_of, user, page);
+    return call.market.orders.orders_of(user, page);
   };
   return each_row<OrderRow>(call, std::move(user), read, visit);
 }
 
 Step each_listing(Invocation call, UserId user, Visit<TicketRow> visit) {
   const auto read = [call, user](const PageRequest& page) {
-    return task_of(call.market.tickets, &TicketService::tickets_of, user, page);
+    return call.market.tickets.tickets_of(user, page);
   };
   return each_row<TicketRow>(call, std::move(user), read, visit);
 }
 
 Step each_held_ticket(Invocation call, UserId user, Visit<TicketRow> visit) {
   TicketSelection selection{TicketSelection::Kind::bought_by, std::move(user)};
-  const auto bought = co_await each_sold(call, selection, visit);
-  if (!bought) co_return bought;
+  co_await each_sold(call, selection, visit);
   selection.kind = TicketSelection::Kind::received_by;
   co_return co_await each_sold(call, selection, visit);
 }
@@ -79,16 +72,14 @@ Step each_show(Invocation call, UserId user, Visit<ShowSummary> visit) {
 
 Step leave_waiting_lists(Invocation call, UserId user) {
   const auto read = [call, user](const PageRequest& page) {
-    return task_of(call.market.allocation, &AllocationService::shows_awaited_by, user, page);
+    return call.market.allocation.shows_awaited_by(user, page);
   };
   return each_row<ShowId>(call, std::move(user), read, leave_list);
 }
 
 Step change_ticket(Invocation call, TicketId id, Ticket::Command command) {
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::ask, id, command, call.ask_options());
-  if (!ticket) co_return tl::unexpected{ticket.error()};
-  co_return std::monostate{};
+  co_await call.market.tickets.ask(id, command, call.ask_options());
+  co_return {};
 }
 
 }  // namespace usher::activity

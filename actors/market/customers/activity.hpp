@@ -1,13 +1,11 @@
 // Walks everything that an account has, a page at a time. Private to this folder.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/customers/customer.hpp"
 
 namespace usher::activity {
 
-using Step = Task<std::monostate>;
+using Step = Task<>;
 template <class Row>
 using Visit = Step (*)(Invocation call, UserId user, Row row);
 

@@ -26,26 +26,25 @@ Answered<std::monostate> unless_rejected(const Answered<T>& answer) {
 }
 
 Step take_off_sale(Invocation call, TicketId id, Ticket::Command command) {
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::ask, id, command, call.ask_options());
+  const auto ticket = co_await attempt(call.market.tickets.ask(id, command, call.ask_options()));
   if (!ticket || !ticket->state->hold || ticket->state->hold->sold)
     co_return unless_rejected(ticket);
-  const auto ended = co_await end_hold(call, ticket->state->hold->order);
+  const auto ended = co_await attempt(end_hold(call, ticket->state->hold->order));
   co_return unless_rejected(ended);
 }
 
 Step stop_show(Invocation call, UserId /*seller*/, ShowSummary show) {
   constexpr std::uint64_t holds_per_page = 200;
-  if (!show.is_upcoming) co_return std::monostate{};
-  const auto stopped = co_await stop_sale(call, show.id);
+  if (!show.is_upcoming) co_return {};
+  const auto stopped = co_await attempt(stop_sale(call, show.id));
   if (!stopped) co_return unless_rejected(stopped);
   for (Allocator::ReadHolds wanted{std::nullopt, holds_per_page};;) {
-    const auto page = co_await task_of(call.market.allocation, &AllocationService::allocate,
-                                       show.id, wanted, call.deadline());
+    const auto page =
+        co_await attempt(call.market.allocation.allocate(show.id, wanted, call.deadline()));
     if (!page || page->state->holds.empty()) co_return unless_rejected(page);
     for (const HeldOrder& order : page->state->holds) {
-      const auto ended = co_await end_hold(call, order.id);
-      if (auto done = unless_rejected(ended); !done) co_return done;
+      const auto ended = co_await attempt(end_hold(call, order.id));
+      co_await unless_rejected(ended);
     }
     wanted.after = page->state->holds.back().id;
   }
@@ -53,76 +52,76 @@ Step stop_show(Invocation call, UserId /*seller*/, ShowSummary show) {
 
 // Sold tickets too, because a refund or a resale could put them on sale again.
 Step suspend_listing(Invocation call, UserId /*seller*/, TicketRow ticket) {
-  if (ticket.state.withdrawn || ticket.state.admission) co_return std::monostate{};
+  if (ticket.state.withdrawn || ticket.state.admission) co_return {};
   const Ticket::Command suspend = Ticket::Suspend{};
   co_return co_await take_off_sale(call, ticket.id, suspend);
 }
 
 Step resume_listing(Invocation call, UserId /*seller*/, TicketRow ticket) {
-  if (!ticket.state.is_suspended) co_return std::monostate{};
+  if (!ticket.state.is_suspended) co_return {};
   const Ticket::Command resume = Ticket::Suspend{/*is_suspended=*/false};
   co_return co_await activity::change_ticket(call, ticket.id, resume);
 }
 
 Step withdraw_resale(Invocation call, UserId holder, TicketRow ticket) {
-  if (!activity::is_offered_by(ticket.state, holder)) co_return std::monostate{};
+  if (!activity::is_offered_by(ticket.state, holder)) co_return {};
   const Ticket::Command withdraw = Ticket::WithdrawResale{std::move(holder)};
   co_return co_await take_off_sale(call, ticket.id, withdraw);
 }
 
 Step cancel_order(Invocation call, UserId /*buyer*/, OrderRow order) {
-  if (order.state.has_ended()) co_return std::monostate{};
-  const auto ended = co_await end_hold(call, order.id);
+  if (order.state.has_ended()) co_return {};
+  const auto ended = co_await attempt(end_hold(call, order.id));
   co_return unless_rejected(ended);
 }
 
 Step revoke_staff_links(Invocation call, UserId seller) {
   AdmissionService& admission = call.market.admission;
-  const auto staff = co_await task_of(admission, &AdmissionService::staff, seller, call.deadline());
+  const auto staff = co_await attempt(admission.staff(seller, call.deadline()));
   if (!staff) co_return unless_rejected(staff);
   for (const StaffLink& link : staff->state->links) {
-    const auto revoked = co_await revoke_staff_link(call, seller, link.id);
-    if (auto done = unless_rejected(revoked); !done) co_return done;
+    const auto revoked = co_await attempt(revoke_staff_link(call, seller, link.id));
+    co_await unless_rejected(revoked);
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 Step suspend_unsold_listing(Invocation call, UserId seller, TicketRow ticket) {
-  if (ticket.state.sale()) co_return std::monostate{};
+  if (ticket.state.sale()) co_return {};
   co_return co_await suspend_listing(call, seller, ticket);
 }
 
 Step stop_trading(Invocation call, UserId user, activity::Visit<TicketRow> on_listing) {
-  auto done = co_await activity::each_show(call, user, stop_show);
-  if (done) done = co_await activity::each_listing(call, user, on_listing);
-  if (done) done = co_await activity::each_held_ticket(call, user, withdraw_resale);
+  co_await activity::each_show(call, user, stop_show);
+  co_await activity::each_listing(call, user, on_listing);
+  co_await activity::each_held_ticket(call, user, withdraw_resale);
   // The lists come before the orders, so that no new offer is missed.
-  if (done) done = co_await activity::leave_waiting_lists(call, user);
-  if (done) done = co_await activity::each_order(call, user, cancel_order);
-  co_return done;
+  co_await activity::leave_waiting_lists(call, user);
+  co_await activity::each_order(call, user, cancel_order);
+  co_return {};
 }
 
 }  // namespace
 }  // namespace blocking
 
-Task<std::monostate> stop_activity(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
-  auto done = co_await blocking::stop_trading(call, user, blocking::suspend_listing);
-  if (done) done = co_await blocking::revoke_staff_links(call, user);
-  if (done) done = co_await activity::block_organisations(call, user, stop_activity);
-  co_return done;
+Task<> stop_activity(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return {};
+  co_await blocking::stop_trading(call, user, blocking::suspend_listing);
+  co_await blocking::revoke_staff_links(call, user);
+  co_await activity::block_organisations(call, user, stop_activity);
+  co_return {};
 }
 
-Task<std::monostate> stop_late_activity(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
+Task<> stop_late_activity(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return {};
   co_return co_await blocking::stop_trading(call, user, blocking::suspend_unsold_listing);
 }
 
-Task<std::monostate> resume_listings(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
-  auto done = co_await activity::each_listing(call, user, blocking::resume_listing);
-  if (done) done = co_await activity::unblock_organisations(call, user, resume_listings);
-  co_return done;
+Task<> resume_listings(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return {};
+  co_await activity::each_listing(call, user, blocking::resume_listing);
+  co_await activity::unblock_organisations(call, user, resume_listings);
+  co_return {};
 }
 
 }  // namespace usher

@@ -2,8 +2,6 @@
 // can be repeated after a failure. Below cluster version 13 they do nothing.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 
@@ -13,11 +11,11 @@ namespace usher {
 // orders of all three. Also cancels its own unpaid orders, takes it off waiting lists, and revokes
 // its staff links. It blocks the organisations that depend on the account in the same way. An order
 // whose payment is in flight is left to finish.
-Task<std::monostate> stop_activity(Invocation call, UserId user);
+Task<> stop_activity(Invocation call, UserId user);
 // The same for what a request has added while the account was being closed. Sold tickets and staff
 // links stay as they are.
-Task<std::monostate> stop_late_activity(Invocation call, UserId user);
+Task<> stop_late_activity(Invocation call, UserId user);
 // Puts the suspended listings back on sale. The seller resumes the shows.
-Task<std::monostate> resume_listings(Invocation call, UserId user);
+Task<> resume_listings(Invocation call, UserId user);
 
 }  // namespace usher

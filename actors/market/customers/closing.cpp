@@ -18,7 +18,7 @@ constexpr const char* reserved_ticket =
     "A buyer has reserved one of your tickets. Try again when that order has ended";
 
 activity::Step require_ended(Invocation /*call*/, UserId /*buyer*/, OrderRow order) {
-  if (order.state.has_ended()) co_return std::monostate{};
+  if (order.state.has_ended()) co_return {};
   const bool is_paying = order.state.status == Order::Status::awaiting_payment;
   co_return rejected_as(Rejection::account_in_use,
                         is_paying ? "A payment of yours is under way. Try again when it has ended"
@@ -30,58 +30,54 @@ activity::Step require_no_gift(Invocation /*call*/, UserId holder, TicketRow tic
   const Ticket::State& state = ticket.state;
   if (!state.valid_code() || state.admission || !state.sale()->transferred ||
       state.sale()->holder != holder)
-    co_return std::monostate{};
+    co_return {};
   co_return rejected_as(Rejection::account_in_use,
                         "You have received a ticket. Confirm your address and download it first");
 }
 
 activity::Step require_unreserved(Invocation /*call*/, UserId /*seller*/, TicketRow ticket) {
-  if (!ticket.state.hold || ticket.state.sale()) co_return std::monostate{};
+  if (!ticket.state.hold || ticket.state.sale()) co_return {};
   co_return rejected_as(Rejection::account_in_use, reserved_ticket);
 }
 
 activity::Step require_over(Invocation /*call*/, UserId /*seller*/, ShowSummary show) {
-  if (!show.is_upcoming) co_return std::monostate{};
+  if (!show.is_upcoming) co_return {};
   co_return rejected_as(Rejection::account_in_use,
                         "Cancel your upcoming shows first, or wait until they have taken place");
 }
 
 activity::Step withdraw_listing(Invocation call, UserId seller, TicketRow ticket) {
-  if (!ticket.state.is_unsold()) co_return std::monostate{};
+  if (!ticket.state.is_unsold()) co_return {};
   const Ticket::Command withdraw = Ticket::Withdraw{std::move(seller)};
   co_return co_await activity::change_ticket(call, ticket.id, withdraw);
 }
 
 activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
-  if (!activity::is_offered_by(ticket.state, holder)) co_return std::monostate{};
+  if (!activity::is_offered_by(ticket.state, holder)) co_return {};
   if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket);
   const Ticket::Command end = Ticket::EndResale{std::move(holder)};
   co_return co_await activity::change_ticket(call, ticket.id, end);
 }
 
 activity::Step require_nothing_on_sale(Invocation call, UserId seller) {
-  auto done = co_await activity::each_listing(call, seller, require_unreserved);
-  if (done) done = co_await activity::each_show(call, seller, require_over);
-  co_return done;
+  co_await activity::each_listing(call, seller, require_unreserved);
+  co_await activity::each_show(call, seller, require_over);
+  co_return {};
 }
 
 activity::Step erase_contact(Invocation call, UserId /*buyer*/, OrderRow order) {
-  if (!order.state.contact) co_return std::monostate{};
+  if (!order.state.contact) co_return {};
   const Order::Command erase = Order::SetContact{};
-  const auto erased =
-      co_await task_of(call.market.orders, &OrderService::ask, order.id, erase, call.ask_options());
-  if (!erased) co_return tl::unexpected{erased.error()};
-  co_return std::monostate{};
+  co_await call.market.orders.ask(order.id, erase, call.ask_options());
+  co_return {};
 }
 
 // A payment and its mail are one commit, so the orders are read before the outbox.
 activity::Step require_delivered(Invocation call, UserId user) {
-  const auto ended = co_await activity::each_order(call, user, require_ended);
-  if (!ended) co_return ended;
-  const auto waits = co_await task_of(call.market.outbox, &MailOutbox::has_tickets_for, user);
-  if (!waits) co_return tl::unexpected{waits.error()};
-  if (*waits) co_return rejected_as(Rejection::account_in_use);
-  co_return std::monostate{};
+  co_await activity::each_order(call, user, require_ended);
+  const auto waits = co_await call.market.outbox.has_tickets_for(user);
+  if (waits) co_return rejected_as(Rejection::account_in_use);
+  co_return {};
 }
 
 }  // namespace
@@ -92,23 +88,20 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
     co_return rejected_as(Rejection::not_owner);
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const UserId user = account.state.user;
-  auto done = co_await activity::each_order(call, user, account_closing::require_ended);
-  if (done) done = co_await account_closing::require_nothing_on_sale(call, user);
-  if (done)
-    done = co_await activity::prepare_organisations_for_closing(
-        call, user, account_closing::require_nothing_on_sale);
-  if (done && call.market.rules.transfer_needs_confirmation && !account.state.confirmed)
-    done = co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
-  if (done) done = co_await activity::each_held_ticket(call, user, account_closing::end_resale);
-  if (done) done = co_await activity::each_listing(call, user, account_closing::withdraw_listing);
-  if (done) done = co_await activity::leave_waiting_lists(call, user);
-  if (!done) co_return tl::unexpected{done.error()};
+  co_await activity::each_order(call, user, account_closing::require_ended);
+  co_await account_closing::require_nothing_on_sale(call, user);
+  co_await activity::prepare_organisations_for_closing(call, user,
+                                                       account_closing::require_nothing_on_sale);
+  if (call.market.rules.transfer_needs_confirmation && !account.state.confirmed)
+    co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
+  co_await activity::each_held_ticket(call, user, account_closing::end_resale);
+  co_await activity::each_listing(call, user, account_closing::withdraw_listing);
+  co_await activity::leave_waiting_lists(call, user);
 
   Account::Update close{user, Account::Change::close, account.state.password_hash};
   if (call.caller.is_operator) close.by_operator = true;
   if (all_nodes_read_release_0_4()) close.grace_ms = grace_ms;
-  auto closed = co_await task_of(call.market.accounts, &AccountService::ask, account.id, close,
-                                 call.ask_options());
+  auto closed = co_await attempt(call.market.accounts.ask(account.id, close, call.ask_options()));
   if (!closed && std::holds_alternative<Rejection>(closed.error().why))
     co_return rejected_as(Rejection::not_owner);
   co_return closed;
@@ -116,31 +109,29 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
 
 Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
   AccountService& accounts = call.market.accounts;
-  const auto account = co_await task_of(accounts, &AccountService::get, key, call.deadline());
-  if (!account || !account->state->closing) co_return account;
-  const Account::State& state = *account->state;
+  const auto account = co_await accounts.get(key, call.deadline());
+  if (!account.state->closing) co_return account;
+  const Account::State& state = *account.state;
   const DurationMs past_grace_ms = call.market.now() - state.closing->grace_until;
-  auto done = co_await stop_late_activity(call, state.user);
-  if (done) done = co_await activity::leave_organisations(call, state.user, stop_late_activity);
-  if (done) done = co_await activity::each_order(call, state.user, account_closing::erase_contact);
-  if (done) done = co_await close_aliases(call, state);
+  co_await stop_late_activity(call, state.user);
+  co_await activity::leave_organisations(call, state.user, stop_late_activity);
+  co_await activity::each_order(call, state.user, account_closing::erase_contact);
+  co_await close_aliases(call, state);
   // The address does not outlast the mail, even if nothing works off the outbox.
-  if (done && !state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
-    done = co_await account_closing::require_delivered(call, state.user);
-  if (!done) co_return tl::unexpected{done.error()};
+  if (!state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
+    co_await account_closing::require_delivered(call, state.user);
   const Account::Command finish = Account::FinishClosing{past_grace_ms >= 0};
-  co_return co_await task_of(accounts, &AccountService::ask, key, finish, call.ask_options());
+  co_return co_await accounts.ask(key, finish, call.ask_options());
 }
 
 Task<Seen<Order>> check_holder(Invocation call, OrderId order, UserId holder) {
-  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, holder);
+  const auto account = co_await attempt(call.market.accounts.account_of(holder));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   // An account is missing if a restore has lost it, or if its address has a new user.
   const bool is_closed = account ? account->state.closed : OrderId::parse(holder.text).has_value();
   const Order::Command note = Order::NoteHolder{holder, is_closed};
-  co_return co_await task_of(call.market.orders, &OrderService::ask, order, note,
-                             call.ask_options());
+  co_return co_await call.market.orders.ask(order, note, call.ask_options());
 }
 
 }  // namespace usher

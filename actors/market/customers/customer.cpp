@@ -50,27 +50,21 @@ Task<Holdings> holdings_of(Invocation call, UserId user, PageRequest page) {
   HoldingsPager pager{std::move(page)};
   Holdings holdings;
   if (pager.advance()) {
-    auto orders = co_await task_of(market.orders, &OrderService::orders_of, user, pager.page());
-    if (!orders) co_return tl::unexpected{orders.error()};
-    holdings.orders = pager.take(*orders);
+    auto orders = co_await market.orders.orders_of(user, pager.page());
+    holdings.orders = pager.take(orders);
   }
   if (pager.advance()) {
-    auto listings =
-        co_await task_of(market.tickets, &TicketService::tickets_of, user, pager.page());
-    if (!listings) co_return tl::unexpected{listings.error()};
-    holdings.listings = pager.take(*listings);
+    auto listings = co_await market.tickets.tickets_of(user, pager.page());
+    holdings.listings = pager.take(listings);
   }
   if (pager.advance()) {
     const TicketSelection gifts{TicketSelection::Kind::received_by, user};
-    auto received =
-        co_await task_of(market.admission, &AdmissionService::tickets, gifts, pager.page());
-    if (!received) co_return tl::unexpected{received.error()};
-    holdings.received = pager.take(*received);
+    auto received = co_await market.admission.tickets(gifts, pager.page());
+    holdings.received = pager.take(received);
   }
   if (pager.advance()) {
     auto shows = co_await show_summaries_of(call, user, pager.page());
-    if (!shows) co_return tl::unexpected{shows.error()};
-    holdings.shows = pager.take(*shows);
+    holdings.shows = pager.take(shows);
   }
   holdings.next = pager.next();
   co_return holdings;

@@ -9,22 +9,19 @@ namespace {
 
 // The user's own organisation has no shows apart from the user's.
 Step follow_up(Invocation call, Organisation::State organisation, SellerStep then) {
-  if (organisation.is_personal) co_return std::monostate{};
+  if (organisation.is_personal) co_return {};
   co_return co_await then(call, organisation.seller);
 }
 
 Step note_block(Invocation call, UserId user, bool is_blocked, SellerStep then) {
   const auto all = co_await organisations_of(call, user);
-  if (!all) co_return tl::unexpected{all.error()};
   const Organisation::Command note = Organisation::NoteBlock{user, is_blocked};
-  for (const OrganisationRow& row : *all) {
+  for (const OrganisationRow& row : all) {
     const auto noted = co_await change_organisation(call, row.state.seller, note);
-    if (!noted) co_return tl::unexpected{noted.error()};
-    if (!noted->state->depends_on(user) || noted->state->is_blocked() != is_blocked) continue;
-    const auto done = co_await follow_up(call, *noted->state, then);
-    if (!done) co_return done;
+    if (!noted.state->depends_on(user) || noted.state->is_blocked() != is_blocked) continue;
+    co_await follow_up(call, *noted.state, then);
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 }  // namespace
@@ -39,8 +36,7 @@ Step unblock_organisations(Invocation call, UserId user, SellerStep resume) {
 
 Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep prepare) {
   const auto all = co_await organisations_of(call, user);
-  if (!all) co_return tl::unexpected{all.error()};
-  for (const OrganisationRow& row : *all) {
+  for (const OrganisationRow& row : all) {
     const Organisation::State& organisation = row.state;
     if (!organisation.depends_on(user)) continue;
     if (organisation.members.size() > 1 && !call.caller.is_operator)
@@ -51,31 +47,27 @@ Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep 
                    ? "Remove its other members first"
                    : "Make another member an owner, or remove the members first"));
     if (organisation.is_personal) continue;
-    auto done = co_await prepare(call, organisation.seller);
+    auto done = co_await attempt(prepare(call, organisation.seller));
     if (!done && is(done.error(), Rejection::account_in_use))
       done.error().detail = '"' + organisation.name + "\": " + done.error().detail;
     if (!done) co_return done;
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 // The user leaves last, so that a repeat finds the organisation again.
 Step leave_organisations(Invocation call, UserId user, SellerStep stop) {
   const auto all = co_await organisations_of(call, user);
-  if (!all) co_return tl::unexpected{all.error()};
   const Organisation::Command dissolve = Organisation::Rule{Organisation::Ruling::dissolve};
   const Organisation::Command leave = Organisation::Remove{user, user};
-  for (const OrganisationRow& row : *all) {
+  for (const OrganisationRow& row : all) {
     if (row.state.depends_on(user)) {
-      const auto ended = co_await change_organisation(call, row.state.seller, dissolve);
-      if (!ended) co_return tl::unexpected{ended.error()};
-      const auto done = co_await follow_up(call, row.state, stop);
-      if (!done) co_return done;
+      co_await change_organisation(call, row.state.seller, dissolve);
+      co_await follow_up(call, row.state, stop);
     }
-    const auto left = co_await change_organisation(call, row.state.seller, leave);
-    if (!left) co_return tl::unexpected{left.error()};
+    co_await change_organisation(call, row.state.seller, leave);
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 }  // namespace usher::activity

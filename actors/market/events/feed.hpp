@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/sales/order.hpp"
@@ -58,7 +59,9 @@ class FeedService {
  public:
   virtual ~FeedService() = default;
   // Every record after `piece.after`, also the private ones. Only the last piece is short.
-  virtual void read(Piece piece, Callback<std::vector<FeedEntry>> done) = 0;
+  Task<std::vector<FeedEntry>> read(Piece piece);
+  // The same for a caller that has to block, because `done` gets the entries on a reader's thread.
+  virtual void read_on_worker(Piece piece, Callback<std::vector<FeedEntry>> done) = 0;
 };
 
 class Door;

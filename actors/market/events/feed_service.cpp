@@ -1,5 +1,7 @@
 // FeedService over this node's journal.
 
+#include <functional>
+
 #include "actors/market/events/feed.hpp"
 #include "actors/runtime/door.hpp"
 
@@ -11,7 +13,7 @@ class JournalFeed final : public FeedService {
  public:
   explicit JournalFeed(Door& door) : door_(door) {}
 
-  void read(Piece piece, Callback<std::vector<FeedEntry>> done) override {
+  void read_on_worker(Piece piece, Callback<std::vector<FeedEntry>> done) override {
     door_.feed(std::move(piece),
                [done = std::move(done)](Answered<std::vector<FeedRecord>> records) {
                  if (!records) return done(tl::unexpected(std::move(records.error())));
@@ -27,6 +29,11 @@ class JournalFeed final : public FeedService {
 };
 
 }  // namespace
+
+Task<std::vector<FeedEntry>> FeedService::read(Piece piece) {
+  return from_callback<std::vector<FeedEntry>>(
+      std::bind_front(&FeedService::read_on_worker, this, std::move(piece)));
+}
 
 std::unique_ptr<FeedService> make_feed_service(Door& door) {
   return std::make_unique<JournalFeed>(door);

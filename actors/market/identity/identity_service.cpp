@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/identity/identity_hosting.hpp"
@@ -15,18 +16,10 @@ namespace {
 constexpr DurationMs read_ms_max = 500;
 
 template <class A>
-Task<Seen<A>> asking(Door& door, typename A::Key id, const typename A::Command& command,
+Task<Seen<A>> asking(Door& door, typename A::Key id, typename A::Command command,
                      AskOptions options) {
-  return Task<Seen<A>>{[=, &door](Callback<Seen<A>> done) {
-    if (!all_nodes_read(command)) return done(awaits_upgrade());
-    door.ask<A>(id, command, options, std::move(done));
-  }};
-}
-
-Task<Seen<ShopIdentity>> reading(Door& door, TimeMs deadline) {
-  return Task<Seen<ShopIdentity>>{[=, &door](Callback<Seen<ShopIdentity>> done) {
-    door.get_recent<ShopIdentity>({}, IdentityService::lag_ms_max / 2, deadline, std::move(done));
-  }};
+  if (!all_nodes_read(command)) return answered<Seen<A>>(awaits_upgrade());
+  return ask_aggregate<A>(door, id, std::move(command), options);
 }
 
 }  // namespace
@@ -50,8 +43,9 @@ bool IdentityService::is_due() {
 Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
   if (!all_nodes_read_release_0_4() || !is_due()) co_return known();
   call.step_ms = identity_steps::read_ms_max;
-  const auto identity = co_await identity_steps::reading(door_, call.deadline());
-  if (identity) static_cast<void>(co_await remember(call, *identity));
+  const auto identity = co_await attempt(
+      read_recent_aggregate<ShopIdentity>(door_, {}, lag_ms_max / 2, call.deadline()));
+  if (identity) co_await attempt(remember(call, *identity));
   co_return known();
 }
 
@@ -64,7 +58,7 @@ Task<IdentityService::Shared> IdentityService::remember(Invocation call,
   const auto next = std::make_shared<Brand>();
   next->identity = *identity.state;
   if (const auto id = identity.state->file(ShopPart::logo)) {
-    const auto logo = co_await task_of(*this, &IdentityService::get_file, *id, call.deadline());
+    const auto logo = co_await attempt(get_file(*id, call.deadline()));
     if (!logo && !is(logo.error(), Rejection::not_found)) co_return tl::unexpected{logo.error()};
     if (logo) next->logo = logo->state->bytes;
   }
@@ -79,10 +73,9 @@ Task<IdentityService::Shared> IdentityService::remember(Invocation call,
 
 Task<IdentityService::Shared> IdentityService::change(Invocation call,
                                                       ShopIdentity::Command command) {
-  auto changing = identity_steps::asking<ShopIdentity>(door_, {}, command, call.ask_options());
-  const auto changed = co_await changing;
-  if (!changed) co_return tl::unexpected{changed.error()};
-  co_return co_await remember(call, *changed);
+  const auto changed =
+      co_await identity_steps::asking<ShopIdentity>(door_, {}, command, call.ask_options());
+  co_return co_await remember(call, changed);
 }
 
 Task<IdentityService::Shared> IdentityService::set_file(Invocation call, ShopPart part,
@@ -91,17 +84,15 @@ Task<IdentityService::Shared> IdentityService::set_file(Invocation call, ShopPar
   if (!bytes.empty()) {
     set.id = id_from_hash<ShopFileId>(name_of(part), bytes);
     const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
-    auto storing = identity_steps::asking<ShopFile>(door_, *set.id, store, call.ask_options());
-    const auto stored = co_await storing;
-    if (!stored) co_return tl::unexpected{stored.error()};
+    co_await identity_steps::asking<ShopFile>(door_, *set.id, store, call.ask_options());
   }
   co_return co_await change(call, set);
 }
 
-void IdentityService::get_file(ShopFileId id, TimeMs deadline,
-                               Callback<Seen<ShopFile>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
-  door_.get<ShopFile>(id, deadline, std::move(done));
+Task<Seen<ShopFile>> IdentityService::get_file(ShopFileId id, TimeMs deadline) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Seen<ShopFile>>(rejected_as(Rejection::not_found));
+  return read_aggregate<ShopFile>(door_, id, deadline);
 }
 
 template struct Compiled<ShopIdentity>;

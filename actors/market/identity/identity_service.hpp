@@ -26,7 +26,7 @@ class IdentityService {
   Task<Shared> change(Invocation call, ShopIdentity::Command command);
   // Empty bytes remove the part.
   Task<Shared> set_file(Invocation call, ShopPart part, std::string bytes);
-  void get_file(ShopFileId id, TimeMs deadline, Callback<Seen<ShopFile>> done) const;
+  Task<Seen<ShopFile>> get_file(ShopFileId id, TimeMs deadline) const;
 
  private:
   Task<Shared> remember(Invocation call, Seen<ShopIdentity> identity);

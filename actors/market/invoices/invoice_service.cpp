@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/list_query.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/core/seller_rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -62,36 +64,38 @@ InvoiceService::InvoiceService(RemoteQueries& queries) : queries_(queries) {
   define_lists<invoice_query::OrdersToBill, invoice_query::Documents>(queries, queries.runtime());
 }
 
-void InvoiceService::ask(UserId seller, Invoicer::Command command, AskOptions options,
-                         Callback<Seen<Invoicer>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  queries_.door().ask<Invoicer>(invoice_query::invoicer_of(seller), std::move(command), options,
-                                std::move(done));
+Task<Seen<Invoicer>> InvoiceService::ask(UserId seller, Invoicer::Command command,
+                                         AskOptions options) const {
+  if (!all_nodes_read_release_0_4()) return answered<Seen<Invoicer>>(awaits_upgrade());
+  return ask_aggregate<Invoicer>(queries_.door(), invoice_query::invoicer_of(seller),
+                                 std::move(command), options);
 }
 
-void InvoiceService::get(UserId seller, TimeMs deadline, Callback<Seen<Invoicer>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
-  queries_.door().get<Invoicer>(invoice_query::invoicer_of(seller), deadline, std::move(done));
+Task<Seen<Invoicer>> InvoiceService::get(UserId seller, TimeMs deadline) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Seen<Invoicer>>(rejected_as(Rejection::not_found));
+  return read_aggregate<Invoicer>(queries_.door(), invoice_query::invoicer_of(seller), deadline);
 }
 
-void InvoiceService::note(Document document, AskOptions options, Callback<Seen<Order>> done) const {
+Task<Seen<Order>> InvoiceService::note(Document document, AskOptions options) const {
   const OrderId order = document.order;
-  queries_.door().ask<Order>(order, Order::NoteDocument{std::move(document)}, options,
-                             std::move(done));
+  return ask_aggregate<Order>(queries_.door(), order, Order::NoteDocument{std::move(document)},
+                              options);
 }
 
-void InvoiceService::orders_to_bill(std::optional<UserId> seller, PageRequest page,
-                                    Callback<Page<OrderRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<OrderRow>{});
-  run_list(queries_, queries_.runtime(),
-           invoice_query::OrdersToBill{std::move(seller), std::move(page)}, std::move(done));
+Task<Page<OrderRow>> InvoiceService::orders_to_bill(std::optional<UserId> seller,
+                                                    PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<OrderRow>>(Page<OrderRow>{});
+  return read_list(queries_, queries_.runtime(),
+                   invoice_query::OrdersToBill{std::move(seller), std::move(page)});
 }
 
-void InvoiceService::documents_in(SellerPeriod period, PageRequest page,
-                                  Callback<Page<DocumentSummary>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<DocumentSummary>{});
-  run_list(queries_, queries_.runtime(),
-           invoice_query::Documents{std::move(period), std::move(page)}, std::move(done));
+Task<Page<DocumentSummary>> InvoiceService::documents_in(SellerPeriod period,
+                                                         PageRequest page) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Page<DocumentSummary>>(Page<DocumentSummary>{});
+  return read_list(queries_, queries_.runtime(),
+                   invoice_query::Documents{std::move(period), std::move(page)});
 }
 
 template struct Compiled<Invoicer>;

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/invoicer.hpp"
 #include "actors/market/domain/sales/order.hpp"
 
@@ -31,18 +31,15 @@ class InvoiceService {
   explicit InvoiceService(RemoteQueries& queries);
 
   // A seller without details is rejected as not_found.
-  void ask(UserId seller, Invoicer::Command command, AskOptions options,
-           Callback<Seen<Invoicer>> done) const;
-  void get(UserId seller, TimeMs deadline, Callback<Seen<Invoicer>> done) const;
+  Task<Seen<Invoicer>> ask(UserId seller, Invoicer::Command command, AskOptions options) const;
+  Task<Seen<Invoicer>> get(UserId seller, TimeMs deadline) const;
   // Gives its order the copy.
-  void note(Document document, AskOptions options, Callback<Seen<Order>> done) const;
+  Task<Seen<Order>> note(Document document, AskOptions options) const;
 
   // Of one seller or of all, by seller and time of payment. Shards that are down are left out.
-  void orders_to_bill(std::optional<UserId> seller, PageRequest page,
-                      Callback<Page<OrderRow>> done) const;
+  Task<Page<OrderRow>> orders_to_bill(std::optional<UserId> seller, PageRequest page) const;
   // Oldest first.
-  void documents_in(SellerPeriod period, PageRequest page,
-                    Callback<Page<DocumentSummary>> done) const;
+  Task<Page<DocumentSummary>> documents_in(SellerPeriod period, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

@@ -21,22 +21,21 @@ constexpr std::size_t lines_max = 1'000;
 constexpr int batches_per_turn = 50;
 
 // An order that a restore has lost takes no copy.
-Task<std::monostate> hand_over(Invocation call, Document document) {
-  const auto noted = co_await task_of(call.market.invoices, &InvoiceService::note,
-                                      std::move(document), call.ask_options());
+Task<> hand_over(Invocation call, Document document) {
+  const auto noted =
+      co_await attempt(call.market.invoices.note(std::move(document), call.ask_options()));
   if (!noted && !is(noted.error(), Rejection::not_found)) co_return tl::unexpected{noted.error()};
-  co_return std::monostate{};
+  co_return {};
 }
 
 Task<Seen<Invoicer>> finish_batch(Invocation call, UserId seller, Seen<Invoicer> invoicer) {
   if (invoicer.state->batch.empty()) co_return invoicer;
-  std::vector<Task<std::monostate>> copies;
+  std::vector<Task<>> copies;
   for (const Document& each : invoicer.state->batch) copies.push_back(hand_over(call, each));
-  const auto copied = co_await usher::all_of(std::move(copies));
-  if (!copied) co_return tl::unexpected{copied.error()};
+  co_await usher::all_of(std::move(copies));
   const Invoicer::Command finish = Invoicer::FinishBatch{};
   const AskOptions options{call.deadline(), invoicer.version};
-  co_return co_await task_of(call.market.invoices, &InvoiceService::ask, seller, finish, options);
+  co_return co_await call.market.invoices.ask(seller, finish, options);
 }
 
 std::string supply_text(const Occasion& show) {
@@ -45,19 +44,17 @@ std::string supply_text(const Occasion& show) {
 
 Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
   const PageRequest first{orders_max, {}, "invoices"};
-  const auto page =
-      co_await task_of(call.market.invoices, &InvoiceService::orders_to_bill, seller, first);
-  if (!page) co_return tl::unexpected{page.error()};
+  const auto page = co_await call.market.invoices.orders_to_bill(seller, first);
   std::vector<ShowId> shows;
-  for (const OrderRow& row : page->rows) shows.push_back(row.state.show.value().id);
+  shows.reserve(page.rows.size());
+  for (const OrderRow& row : page.rows) shows.push_back(row.state.show.value().id);
   const auto occasions = co_await occasions_of(call, std::move(shows));
-  if (!occasions) co_return tl::unexpected{occasions.error()};
   std::vector<Document> drafts;
   std::size_t lines = 0;
-  for (const OrderRow& row : page->rows) {
+  for (const OrderRow& row : page.rows) {
     auto draft = next_document(row.id, row.state);
-    const auto show = occasions->find(row.state.show.value().id);
-    if (!draft || show == occasions->end() || lines >= lines_max) continue;
+    const auto show = occasions.find(row.state.show.value().id);
+    if (!draft || show == occasions.end() || lines >= lines_max) continue;
     if (draft->index == 0) draft->supply = supply_text(show->second);
     lines += draft->lines.size();
     drafts.push_back(*std::move(draft));
@@ -68,21 +65,18 @@ Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
 // The orders are read after the invoicer, whose version the next batch must meet (I2).
 Task<std::size_t> issue_for(Invocation call, UserId seller, std::uint64_t history) {
   InvoiceService& invoices = call.market.invoices;
-  auto invoicer = co_await task_of(invoices, &InvoiceService::get, seller, call.deadline());
+  auto invoicer = co_await invoices.get(seller, call.deadline());
   std::size_t issued = 0;
-  for (int batches = 0; invoicer; ++batches) {
-    invoicer = co_await finish_batch(call, seller, *invoicer);
-    if (!invoicer) break;
+  for (int batches = 0;; ++batches) {
+    invoicer = co_await finish_batch(call, seller, invoicer);
     if (batches == batches_per_turn) co_return issued;
     auto drafts = co_await drafts_for(call, seller);
-    if (!drafts) co_return tl::unexpected{drafts.error()};
-    if (drafts->empty()) co_return issued;
-    issued += drafts->size();
-    const Invoicer::Command issue = Invoicer::Issue{history, *std::move(drafts)};
-    const AskOptions options{call.deadline(), invoicer->version};
-    invoicer = co_await task_of(invoices, &InvoiceService::ask, seller, issue, options);
+    if (drafts.empty()) co_return issued;
+    issued += drafts.size();
+    const Invoicer::Command issue = Invoicer::Issue{history, std::move(drafts)};
+    const AskOptions options{call.deadline(), invoicer.version};
+    invoicer = co_await invoices.ask(seller, issue, options);
   }
-  co_return tl::unexpected{invoicer.error()};
 }
 
 }  // namespace
@@ -93,12 +87,10 @@ Task<std::size_t> issue_documents(Invocation call, std::uint64_t history) {
   PageRequest next{1, {}, "invoices"};
   Answered<std::size_t> outcome = std::size_t{0};
   for (;;) {
-    const auto page =
-        co_await task_of(call.market.invoices, &InvoiceService::orders_to_bill, any_seller, next);
-    if (!page) co_return tl::unexpected{page.error()};
-    if (page->rows.empty()) co_return outcome;
-    const UserId seller = page->rows.front().state.show.value().seller;
-    const auto issued = co_await issuing::issue_for(call, seller, history);
+    const auto page = co_await call.market.invoices.orders_to_bill(any_seller, next);
+    if (page.rows.empty()) co_return outcome;
+    const UserId seller = page.rows.front().state.show.value().seller;
+    const auto issued = co_await attempt(issuing::issue_for(call, seller, history));
     if (!issued) outcome = issued;
     if (outcome) *outcome += *issued;
     next.after = to_hex(owner_prefix(seller) + '\xff');  // past all of this seller's rows

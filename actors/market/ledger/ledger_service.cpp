@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
@@ -9,7 +10,6 @@
 #include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
-#include "actors/runtime/door.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "persistence/journal/after_restore.hpp"
 
@@ -198,17 +198,10 @@ std::vector<MonthTotals> merged(const std::vector<MonthTotals>& rows) {
   return found;
 }
 
-// `finish` turns the query's page into the answer.
-template <class Query, class T, class Finish>
-void run(RemoteQueries& queries, const Readers& node, Query query, Callback<T> done,
-         Finish finish) {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  using Rows = Page<typename Query::Item>;
-  run_list(queries, node, std::move(query),
-           Callback<Rows>{[done = std::move(done), finish](Answered<Rows> page) {
-             if (!page) return done(tl::unexpected{std::move(page.error())});
-             done(finish(*std::move(page)));
-           }});
+template <class Query>
+Task<Page<typename Query::Item>> run(RemoteQueries& queries, const Readers& node, Query query) {
+  if (!all_nodes_read_release_0_4()) return answered<Page<typename Query::Item>>(awaits_upgrade());
+  return read_list(queries, node, std::move(query));
 }
 
 }  // namespace
@@ -224,26 +217,22 @@ LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, Paym
                Lines>(queries, *readers_);
 }
 
-void LedgerService::months_of(std::optional<UserId> payee,
-                              Callback<std::vector<MonthTotals>> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::Months{std::move(payee)}, std::move(done),
-                    [](const Page<MonthTotals>& page) { return ledger_query::merged(page.rows); });
+Task<std::vector<MonthTotals>> LedgerService::months_of(std::optional<UserId> payee) const {
+  const ledger_query::Months query{std::move(payee)};
+  const auto page = co_await ledger_query::run(queries_, *readers_, query);
+  co_return ledger_query::merged(page.rows);
 }
 
 // Sales and transfers are posted in different shards, so only the sum shows who is settled.
-void LedgerService::unpaid_payees(Callback<std::vector<PayeeBalance>> done) const {
-  read_unpaid_payees({}, {}, std::move(done));
-}
-
-void LedgerService::read_unpaid_payees(UserId after, std::vector<PayeeBalance> found,
-                                       Callback<std::vector<PayeeBalance>> done) const {
+Task<std::vector<PayeeBalance>> LedgerService::unpaid_payees() const {
   constexpr std::size_t page_payees = 200;
-  Callback<Page<PayeeBalance>> add_up = [this, found = std::move(found),
-                                         done](const Answered<Page<PayeeBalance>>& page) mutable {
-    if (!page) return done(tl::unexpected{page.error()});
-    if (page->rows.empty()) return done(std::move(found));
+  std::vector<PayeeBalance> found;
+  ledger_query::UnpaidPayees query{books_of(gateway_.mode()), {}, page_payees};
+  for (;;) {
+    const auto page = co_await ledger_query::run(queries_, *readers_, query);
+    if (page.rows.empty()) co_return found;
     std::map<UserId, Balances> sums;
-    for (const PayeeBalance& row : page->rows) {
+    for (const PayeeBalance& row : page.rows) {
       sums[row.payee].add(LedgerAccount::payable, row.payable.minor);
       sums[row.payee].add(LedgerAccount::receivable, row.receivable.minor);
     }
@@ -252,86 +241,71 @@ void LedgerService::read_unpaid_payees(UserId after, std::vector<PayeeBalance> f
     for (const auto& [payee, sum] : sums)
       if (sum != Balances{})
         found.push_back({payee, {sum[LedgerAccount::payable]}, {sum[LedgerAccount::receivable]}});
-    read_unpaid_payees(sums.rbegin()->first, std::move(found), done);
-  };
-  ledger_query::run(
-      queries_, *readers_,
-      ledger_query::UnpaidPayees{books_of(gateway_.mode()), std::move(after), page_payees},
-      std::move(add_up), std::identity{});
+    query.after = sums.rbegin()->first;
+  }
 }
 
-void LedgerService::unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::UnopenedOrders{limit}, std::move(done),
-                    [](Page<OrderId> page) { return std::move(page.rows); });
+Task<std::vector<OrderId>> LedgerService::unopened_orders(std::size_t limit) const {
+  return rows_only(ledger_query::run(queries_, *readers_, ledger_query::UnopenedOrders{limit}));
 }
 
-void LedgerService::open_steps(PageRequest page, Callback<Page<AggregateRow<Seller>>> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::OpenSteps{std::move(page)}, std::move(done),
-                    std::identity{});
+Task<Page<AggregateRow<Seller>>> LedgerService::open_steps(PageRequest page) const {
+  return ledger_query::run(queries_, *readers_, ledger_query::OpenSteps{std::move(page)});
 }
 
-void LedgerService::orders_in(MoneyList list, UserId payee, PageRequest page,
-                              Callback<Page<OrderRow>> done) const {
-  ledger_query::run(queries_, *readers_,
-                    ledger_query::OrdersIn{list, std::move(payee), std::move(page)},
-                    std::move(done), std::identity{});
+Task<Page<OrderRow>> LedgerService::orders_in(MoneyList list, UserId payee,
+                                              PageRequest page) const {
+  return ledger_query::run(queries_, *readers_,
+                           ledger_query::OrdersIn{list, std::move(payee), std::move(page)});
 }
 
-void LedgerService::paid_orders_of(ShowId show, PageRequest page,
-                                   Callback<Page<OrderRow>> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::ShowOrders{show, std::move(page)},
-                    std::move(done), std::identity{});
+Task<Page<OrderRow>> LedgerService::paid_orders_of(ShowId show, PageRequest page) const {
+  return ledger_query::run(queries_, *readers_, ledger_query::ShowOrders{show, std::move(page)});
 }
 
-void LedgerService::read(ShardNumber shard, Offset from, Callback<LedgerPart> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::Lines{shard, from}, std::move(done),
-                    [](Page<LedgerPart> page) -> Answered<LedgerPart> {
-                      if (page.rows.empty()) return failed_with(Failure::unavailable);
-                      return std::move(page.rows.front());
-                    });
+Task<LedgerPart> LedgerService::read(ShardNumber shard, Offset from) const {
+  auto page = co_await ledger_query::run(queries_, *readers_, ledger_query::Lines{shard, from});
+  if (page.rows.empty()) co_return failed_with(Failure::unavailable);
+  co_return std::move(page.rows.front());
 }
 
-void LedgerService::get_payee(UserId payee, TimeMs deadline, Callback<Seen<Seller>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  queries_.door().get<Seller>({std::move(payee.text)}, deadline, std::move(done));
+Task<Seen<Seller>> LedgerService::get_payee(UserId payee, TimeMs deadline) const {
+  if (!all_nodes_read_release_0_4()) return answered<Seen<Seller>>(awaits_upgrade());
+  return read_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, deadline);
 }
 
-void LedgerService::ask_payee(UserId payee, Seller::Command command, AskOptions options,
-                              Callback<Seen<Seller>> done) const {
-  if (!all_nodes_read(command)) return done(awaits_upgrade());
-  queries_.door().ask<Seller>({std::move(payee.text)}, std::move(command), options,
-                              std::move(done));
+Task<Seen<Seller>> LedgerService::ask_payee(UserId payee, Seller::Command command,
+                                            AskOptions options) const {
+  if (!all_nodes_read(command)) return answered<Seen<Seller>>(awaits_upgrade());
+  return ask_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, std::move(command),
+                               options);
 }
 
 // A restore marks a treasury that exists. An older backup has none, and only its epochs tell.
-void LedgerService::treasury(TimeMs deadline, Callback<Seen<Treasury>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  const auto open = [this, deadline, done](std::optional<TimeMs> backup_end) {
-    ask_treasury(Treasury::Open{started_at_, backup_end}, {deadline, std::nullopt}, done);
+Task<Seen<Treasury>> LedgerService::treasury(TimeMs deadline) const {
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  const auto open = [this, deadline](std::optional<TimeMs> backup_end) {
+    return ask_treasury(Treasury::Open{started_at_, backup_end}, {deadline, std::nullopt});
   };
-  const auto then = [this, open, done](const Answered<Seen<Treasury>>& known) {
-    if (known && known->state->restored_at == Treasury::undated) return open(std::nullopt);
-    if (known || !is(known.error(), Rejection::not_found)) return done(known);
-    const Runtime& runtime = queries_.runtime();
-    Epoch newest = runtime.replicator->newest_epoch();  // a follower has no open shard
-    for (ShardNumber shard = 0; shard < shard_count(); ++shard)
-      newest = std::max(newest, runtime.epochs[shard].load());
-    if (newest == 0) return done(failed_with(Failure::unavailable));  // it has no replica yet
-    if (newest < epochs_after_loss) return open(std::nullopt);
-    Callback<TimeMs> mark = [open, done](const Answered<TimeMs>& backup_end) {
-      if (!backup_end) return done(tl::unexpected{backup_end.error()});
-      open(*backup_end);
-    };
-    ledger_query::run(queries_, *readers_, ledger_query::BackupTimes{}, std::move(mark),
-                      [](const Page<TimeMs>& shards) { return std::ranges::max(shards.rows); });
-  };
-  queries_.door().get<Treasury>(the_treasury, deadline, then);
+  auto known = co_await attempt(read_aggregate<Treasury>(queries_.door(), the_treasury, deadline));
+  if (known && known->state->restored_at == Treasury::undated)
+    co_return co_await open(std::nullopt);
+  if (known || !is(known.error(), Rejection::not_found)) co_return known;
+  const Runtime& runtime = queries_.runtime();
+  Epoch newest = runtime.replicator->newest_epoch();  // a follower has no open shard
+  for (ShardNumber shard = 0; shard < shard_count(); ++shard)
+    newest = std::max(newest, runtime.epochs[shard].load());
+  if (newest == 0) co_return failed_with(Failure::unavailable);  // it has no replica yet
+  if (newest < epochs_after_loss) co_return co_await open(std::nullopt);
+  const ledger_query::BackupTimes query;
+  const auto backup_times = co_await ledger_query::run(queries_, *readers_, query);
+  co_return co_await open(std::ranges::max(backup_times.rows));
 }
 
-void LedgerService::ask_treasury(Treasury::Command command, AskOptions options,
-                                 Callback<Seen<Treasury>> done) const {
-  if (!all_nodes_read(command)) return done(awaits_upgrade());
-  queries_.door().ask<Treasury>(the_treasury, std::move(command), options, std::move(done));
+Task<Seen<Treasury>> LedgerService::ask_treasury(Treasury::Command command,
+                                                 AskOptions options) const {
+  if (!all_nodes_read(command)) return answered<Seen<Treasury>>(awaits_upgrade());
+  return ask_aggregate<Treasury>(queries_.door(), the_treasury, std::move(command), options);
 }
 
 ShardNumber LedgerService::shard_count() const { return queries_.runtime().journal.shard_count(); }

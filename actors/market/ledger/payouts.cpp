@@ -22,14 +22,14 @@ constexpr int conflicts_max = 5;
 
 Task<Seen<Seller>> tell_payee(Invocation call, UserId payee, Seller::Command command,
                               std::optional<Version> if_version = {}) {
-  return task_of(call.market.ledger, &LedgerService::ask_payee, std::move(payee),
-                 std::move(command), AskOptions{call.deadline(), if_version});
+  return call.market.ledger.ask_payee(std::move(payee), std::move(command),
+                                      AskOptions{call.deadline(), if_version});
 }
 
 Task<Seen<Order>> offset(Invocation call, const PayeeDebt& debt, Money amount, bool is_last) {
-  return task_of(call.market.orders, &OrderService::ask, debt.order,
-                 Order::Command{Order::Offset{debt.payment, debt.credited, amount, is_last}},
-                 call.ask_options());
+  return call.market.orders.ask(
+      debt.order, Order::Command{Order::Offset{debt.payment, debt.credited, amount, is_last}},
+      call.ask_options());
 }
 
 struct Position {
@@ -71,24 +71,20 @@ Task<Position> position_of_payee(Invocation call, UserId payee, bool is_asked) {
   standing.unit = gateway.limits().step;
   standing.is_asked = is_asked;
   const auto sums = co_await sums_of(call, payee, standing.mode);
-  if (!sums) co_return tl::unexpected{sums.error()};
-  standing.payable.minor = -sums->all[LedgerAccount::payable];
-  if (standing.payable == Money{} && sums->all[LedgerAccount::receivable] == 0) co_return position;
+  standing.payable.minor = -sums.all[LedgerAccount::payable];
+  if (standing.payable == Money{} && sums.all[LedgerAccount::receivable] == 0) co_return position;
   PageRequest wanted{debts_per_step_max, {}, "payouts"};
   do {
-    const auto page = co_await task_of(call.market.ledger, &LedgerService::orders_in,
-                                       MoneyList::of_payee, payee, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const OrderRow& row : page->rows) add_order(row, position);
-    wanted.after = page->next;
+    const auto page = co_await call.market.ledger.orders_in(MoneyList::of_payee, payee, wanted);
+    for (const OrderRow& row : page.rows) add_order(row, position);
+    wanted.after = page.next;
   } while (wanted.after && standing.debts.size() < debts_per_step_max);
   co_return position;
 }
 
 Task<bool> is_blocked(Invocation call, UserId payee) {
   const auto status = co_await status_of_seller(call, std::move(payee));
-  if (!status) co_return tl::unexpected{status.error()};
-  co_return *status == SellerStatus::blocked;
+  co_return status == SellerStatus::blocked;
 }
 
 // The caller has just looked for the step at the gateway, because idempotency keys expire.
@@ -99,12 +95,10 @@ Task<Seen<Seller>> move_money(Invocation call, UserId payee, std::string account
                          : admin->create_transfer(payee, account, step);
   };
   const auto moved = co_await at_gateway<Transfer>(call, GatewayEndpoint::reverse_transfer, work);
-  if (!moved) co_return tl::unexpected{moved.error()};
-  Seller::Command outcome = Seller::FinishStep{step.id, *moved ? "" : moved->error().why};
-  if (*moved) outcome = Seller::RecordTransfers{payee, {**moved}};
+  Seller::Command outcome = Seller::FinishStep{step.id, moved ? "" : moved.error().why};
+  if (moved) outcome = Seller::RecordTransfers{payee, {*moved}};
   auto seller = co_await tell_payee(call, payee, outcome);
-  if (seller && seller->state->payouts.value().step == step)
-    co_return failed_with(Failure::unknown);
+  if (seller.state->payouts.value().step == step) co_return failed_with(Failure::unknown);
   co_return seller;
 }
 
@@ -112,7 +106,7 @@ Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, b
   const Seller::Command finished = Seller::FinishStep{step.id};
   if (step.kind == PayoutStep::Kind::offset) {
     for (const PayeeDebt& debt : step.offsets) {
-      const auto order = co_await offset(call, debt, debt.amount, false);
+      const auto order = co_await attempt(offset(call, debt, debt.amount, false));
       if (!order && !is(order.error(), Rejection::not_found))
         co_return tl::unexpected{order.error()};
     }
@@ -123,104 +117,85 @@ Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, b
     if (step.mode == PaymentMode::live) co_return failed_with(Failure::unavailable);
     co_return co_await tell_payee(call, payee, finished);
   }
-  auto reading =
-      is_looked_up ? task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline())
-                   : record_transfers(call, payee);
-  const auto seller = co_await reading;
-  if (!seller || seller->state->payouts.value().step != step) co_return seller;
-  const PayoutAccount* account = seller->state->account_in(call.market.ledger.gateway().mode());
+  auto reading = is_looked_up ? call.market.ledger.get_payee(payee, call.deadline())
+                              : record_transfers(call, payee);
+  const auto seller = co_await std::move(reading);
+  if (seller.state->payouts.value().step != step) co_return seller;
+  const PayoutAccount* account = seller.state->account_in(call.market.ledger.gateway().mode());
   if (!account) co_return rejected_as(Rejection::seller_not_ready);
   // If the gateway still completes a transfer that is dropped here, the next look-up posts it.
   if (!is_looked_up && step.kind == PayoutStep::Kind::transfer) {
     const auto blocked = co_await is_blocked(call, payee);
-    if (!blocked) co_return tl::unexpected{blocked.error()};
-    if (*blocked) co_return co_await tell_payee(call, payee, finished);
+    if (blocked) co_return co_await tell_payee(call, payee, finished);
   }
   co_return co_await move_money(call, payee, account->id, step);
 }
 
 // Whether it took a step, or learned something that may change the next one.
 Task<bool> take_step(Invocation call, UserId payee, bool is_asked, bool& is_looked_up) {
-  const auto seller =
-      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
-  if (!seller) co_return tl::unexpected{seller.error()};
-  const Payouts before = seller->state->payouts.value_or(Payouts{});
+  const auto seller = co_await call.market.ledger.get_payee(payee, call.deadline());
+  const Payouts before = seller.state->payouts.value_or(Payouts{});
   if (before.step) {
-    const auto finished = co_await finish_step(call, payee, *before.step, false);
-    if (!finished) co_return tl::unexpected{finished.error()};
+    co_await finish_step(call, payee, *before.step, false);
     co_return true;
   }
   auto position = co_await position_of_payee(call, payee, is_asked);
-  if (!position) co_return tl::unexpected{position.error()};
-  PayeeStanding& standing = position->standing;
-  auto step = seller->state->next_step(standing, call.market.now());
+  PayeeStanding& standing = position.standing;
+  auto step = seller.state->next_step(standing, call.market.now());
   // The gateway knows more than the ledger after a restore, a reversal in its dashboard, or a late
   // transfer whose step was dropped for a block. So this comes before the block is checked.
   if (step && step->kind != PayoutStep::Kind::offset && !std::exchange(is_looked_up, true)) {
     const auto recorded = co_await record_transfers(call, payee);
-    if (!recorded) co_return tl::unexpected{recorded.error()};
-    if (recorded->version != seller->version) co_return true;
+    if (recorded.version != seller.version) co_return true;
   }
   if (step && step->kind == PayoutStep::Kind::transfer) {
-    const auto blocked = co_await is_blocked(call, payee);
-    if (!blocked) co_return blocked;
-    standing.is_blocked = *blocked;
-    step = seller->state->next_step(standing, call.market.now());
+    standing.is_blocked = co_await is_blocked(call, payee);
+    step = seller.state->next_step(standing, call.market.now());
   }
   if (!step) {
-    for (const PayeeDebt& debt : position->requests) {
-      const auto order = co_await offset(call, debt, Money{}, true);
-      if (!order) co_return tl::unexpected{order.error()};
-    }
+    for (const PayeeDebt& debt : position.requests) co_await offset(call, debt, Money{}, true);
     co_return false;
   }
   const Seller::Command start =
       Seller::StartStep{PayoutId{call.market.ids.new_payment_id(0).bytes()}, standing};
-  const auto started = co_await tell_payee(call, payee, start, seller->version);
-  if (!started) co_return tl::unexpected{started.error()};
-  step = started->state->payouts.value_or(Payouts{}).step;
+  const auto started = co_await tell_payee(call, payee, start, seller.version);
+  step = started.state->payouts.value_or(Payouts{}).step;
   if (!step) co_return false;
-  const auto finished = co_await finish_step(call, payee, *step, true);
-  if (!finished) co_return tl::unexpected{finished.error()};
+  co_await finish_step(call, payee, *step, true);
   co_return true;
 }
 
 Task<std::uint64_t> refusals_of(Invocation call, UserId payee) {
-  const auto seller =
-      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
-  if (!seller) co_return tl::unexpected{seller.error()};
-  co_return seller->state->payouts.value_or(Payouts{}).refusals;
+  const auto seller = co_await call.market.ledger.get_payee(payee, call.deadline());
+  co_return seller.state->payouts.value_or(Payouts{}).refusals;
 }
 
-Task<std::monostate> take_steps(Invocation call, UserId payee, bool is_asked) {
+Task<> take_steps(Invocation call, UserId payee, bool is_asked) {
   bool is_looked_up = false;
   for (int conflicts = 0; conflicts < conflicts_max;) {
-    const auto has_stepped = co_await take_step(call, payee, is_asked, is_looked_up);
-    if (has_stepped && !*has_stepped) co_return std::monostate{};
-    if (!has_stepped && is(has_stepped.error(), Rejection::not_found)) co_return std::monostate{};
+    const auto has_stepped = co_await attempt(take_step(call, payee, is_asked, is_looked_up));
+    if (has_stepped && !*has_stepped) co_return {};
+    if (!has_stepped && is(has_stepped.error(), Rejection::not_found)) co_return {};
     if (!has_stepped && !is(has_stepped.error(), Rejection::stale_version))
       co_return tl::unexpected{has_stepped.error()};
     if (!has_stepped) ++conflicts;
     if (!is_asked) continue;
     const auto refusals = co_await refusals_of(call, payee);
-    if (!refusals) co_return tl::unexpected{refusals.error()};
-    is_asked = *refusals == 0;  // the gateway has been asked, and has said no
+    is_asked = refusals == 0;  // the gateway has been asked, and has said no
   }
   co_return failed_with(Failure::overloaded);
 }
 
 // A step whose answer was lost may have moved money, even if the ledger now shows nothing due.
 Task<std::set<UserId>> payees_to_settle_with(Invocation call) {
-  const auto unpaid = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees);
-  if (!unpaid) co_return tl::unexpected{unpaid.error()};
+  const auto unpaid = co_await call.market.ledger.unpaid_payees();
   std::set<UserId> payees;
-  for (const PayeeBalance& each : *unpaid) payees.insert(each.payee);
+  for (const PayeeBalance& each : unpaid) payees.insert(each.payee);
   PageRequest wanted{debts_per_step_max, {}, "payouts"};
   do {
-    const auto page = co_await task_of(call.market.ledger, &LedgerService::open_steps, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const auto& row : page->rows) payees.insert(UserId{row.id.text});
-    wanted.after = page->next;
+    const auto page = co_await call.market.ledger.open_steps(wanted);
+    for (const auto& row : page.rows) payees.insert(UserId{row.id.text});
+    wanted.after = page.next;
   } while (wanted.after);
   co_return payees;
 }
@@ -229,46 +204,40 @@ Task<std::set<UserId>> payees_to_settle_with(Invocation call) {
 }  // namespace payouts
 
 Task<LedgerSums> sums_of(Invocation call, std::optional<UserId> payee, PaymentMode mode) {
-  const auto months = co_await task_of(call.market.ledger, &LedgerService::months_of, payee);
-  if (!months) co_return tl::unexpected{months.error()};
+  const auto months = co_await call.market.ledger.months_of(payee);
   LedgerSums sums;
-  for (const MonthTotals& month : *months)
+  for (const MonthTotals& month : months)
     if (month.mode == books_of(mode)) sums.add(month);
   co_return sums;
 }
 
 Task<Seen<Seller>> record_transfers(Invocation call, UserId payee) {
-  const auto seller =
-      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
-  if (!seller) co_return seller;
-  const TimeMs since = seller->state->payouts.value_or(Payouts{}).forgotten_until;
+  const auto seller = co_await call.market.ledger.get_payee(payee, call.deadline());
+  const TimeMs since = seller.state->payouts.value_or(Payouts{}).forgotten_until;
   std::function<AdminResult<std::vector<Transfer>>()> work =
       [admin = call.market.ledger.gateway().admin(), payee, since] {
         return admin->transfers_to(payee, since);
       };
-  const auto listed =
-      co_await at_gateway<std::vector<Transfer>>(call, GatewayEndpoint::reverse_transfer, work);
+  const auto listed = co_await attempt(
+      at_gateway<std::vector<Transfer>>(call, GatewayEndpoint::reverse_transfer, work));
   if (!listed || !*listed) co_return failed_with(Failure::unavailable);
   const Seller::Command record = Seller::RecordTransfers{payee, **listed};
   co_return co_await payouts::tell_payee(call, payee, record);
 }
 
-Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
-  if (!call.market.ledger.gateway().admin()) co_return std::monostate{};
+Task<> settle_with(Invocation call, UserId payee, bool is_asked) {
+  if (!call.market.ledger.gateway().admin()) co_return {};
   if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
-  auto reconciled = co_await require_reconciled(call);
-  if (!reconciled) co_return reconciled;
+  co_await require_reconciled(call);
   co_return co_await payouts::take_steps(call, payee, is_asked);
 }
 
-Task<std::monostate> settle_with_all(Invocation call) {
-  auto reconciled = co_await require_reconciled(call);
-  if (!reconciled) co_return reconciled;
+Task<> settle_with_all(Invocation call) {
+  co_await require_reconciled(call);
   const auto payees = co_await payouts::payees_to_settle_with(call);
-  if (!payees) co_return tl::unexpected{payees.error()};
   Answered<std::monostate> outcome;
-  for (const UserId& payee : *payees) {
-    auto settled = co_await settle_with(call, payee, /*is_asked=*/false);
+  for (const UserId& payee : payees) {
+    auto settled = co_await attempt(settle_with(call, payee, /*is_asked=*/false));
     if (!settled) outcome = std::move(settled);
   }
   co_return outcome;

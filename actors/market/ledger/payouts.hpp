@@ -3,8 +3,6 @@
 // these use cases can be interrupted, repeated and run concurrently.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
@@ -16,9 +14,9 @@ namespace usher {
 Task<LedgerSums> sums_of(Invocation call, std::optional<UserId> payee, PaymentMode mode);
 
 // Takes steps until none is left. `is_asked`: see PayeeStanding.
-Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked);
+Task<> settle_with(Invocation call, UserId payee, bool is_asked);
 // With every payee who may need it. One payee's failure does not stop it, and is the answer.
-Task<std::monostate> settle_with_all(Invocation call);
+Task<> settle_with_all(Invocation call);
 // Posts the payee's transfers and reversals that the gateway has and the ledger lacks.
 Task<Seen<Seller>> record_transfers(Invocation call, UserId payee);
 

@@ -18,14 +18,11 @@ bool is_under_way(const Payouts& payouts, const Transfer& transfer) {
 }
 
 Task<Seen<Seller>> read_payee(Invocation call, UserId payee) {
-  return task_of(call.market.ledger, &LedgerService::get_payee, std::move(payee), call.deadline());
+  return call.market.ledger.get_payee(std::move(payee), call.deadline());
 }
 
 Task<Seen<Seller>> recover_payee(Invocation call, UserId payee, std::string account) {
-  const auto recorded =
-      co_await task_of(call.market.payments, &PaymentService::record_payout_account, payee, account,
-                       true, call.deadline());
-  if (!recorded) co_return tl::unexpected{recorded.error()};
+  co_await call.market.payments.record_payout_account(payee, account, true, call.deadline());
   co_return co_await read_payee(call, payee);
 }
 
@@ -76,10 +73,11 @@ PaymentDifferences compare_payouts(const ReconciliationScope& scope, const UserI
 
 Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, UserId payee,
                                   std::vector<ListedPayout> listed, PayeeCheck check) {
-  auto seller = co_await payout_comparison::read_payee(call, payee);
+  auto seller = co_await attempt(payout_comparison::read_payee(call, payee));
   if (!seller && is(seller.error(), Rejection::not_found) && check == PayeeCheck::recovering &&
       !listed.empty())
-    seller = co_await payout_comparison::recover_payee(call, payee, listed.front().payout.account);
+    seller = co_await attempt(
+        payout_comparison::recover_payee(call, payee, listed.front().payout.account));
   if (!seller && !is(seller.error(), Rejection::not_found))
     co_return tl::unexpected{seller.error()};
 
@@ -89,7 +87,7 @@ Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, Us
   const bool reads_all =
       check != PayeeCheck::routine && !(listed.empty() && payouts.transfers.empty());
   if (!seller || (report.differences.empty() && !reads_all)) co_return report;
-  const auto recorded = co_await record_transfers(call, payee);
+  const auto recorded = co_await attempt(record_transfers(call, payee));
   // Until a restored shop has every transfer, it could repeat one.
   if (!recorded && reads_all) co_return tl::unexpected{recorded.error()};
   if (!recorded) co_return report;

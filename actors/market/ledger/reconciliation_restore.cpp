@@ -51,19 +51,17 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
   const OrderId id = charge.origin.value().order.value();
   AskOptions options = call.ask_options();
   if (!may_refund) {
-    const auto order =
-        co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-    if (!order || order->state->find_payment(charge.payment.value())) co_return order;
-    if (order->state->status != Order::Status::created)
+    const auto order = co_await call.market.orders.get(id, call.deadline());
+    if (order.state->find_payment(charge.payment.value())) co_return order;
+    if (order.state->status != Order::Status::created)
       co_return rejected_as(Rejection::stale_version);
-    options.if_version = order->version;
+    options.if_version = order.version;
   }
   const Order::Command command = adoption_of(lost, mode);
-  auto adopted = co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
+  auto adopted = co_await call.market.orders.ask(id, command, options);
   // Clearing tells held money when its show ends. Without this, it is told before the release.
-  if (adopted && adopted->state->show && adopted->state->release_at())
-    static_cast<void>(
-        co_await clear_order(call.market, adopted->state->clearer(), id, call.deadline()));
+  if (adopted.state->show && adopted.state->release_at())
+    co_await attempt(clear_order(call.market, adopted.state->clearer(), id, call.deadline()));
   co_return adopted;
 }
 
@@ -83,7 +81,7 @@ std::string outcome_of_adoption(const ReconciliationScope& scope, const UnknownP
 
 Task<bool> has_account(Invocation call, UserId user) {
   if (user.text.empty()) co_return false;
-  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, user);
+  const auto account = co_await attempt(call.market.accounts.account_of(user));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   co_return account.has_value();
@@ -145,7 +143,7 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
   if (!unknown.record.origin) co_return unknown;
   const PaymentOrigin origin = *unknown.record.origin;
   if (origin.order) {
-    const auto sale = co_await read_sale(call.market, *origin.order, call.deadline());
+    const auto sale = co_await attempt(read_sale(call.market, *origin.order, call.deadline()));
     if (!sale && !is(sale.error(), Rejection::not_found)) co_return tl::unexpected{sale.error()};
     unknown.has_order =
         sale && !sale->order.state->is_lost && sale->order.state->total() == unknown.record.amount;
@@ -155,13 +153,9 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
       co_return unknown;
     }
   }
-  const auto buyer = co_await recovery::has_account(call, origin.buyer);
-  if (!buyer) co_return tl::unexpected{buyer.error()};
-  unknown.has_buyer = *buyer;
+  unknown.has_buyer = co_await recovery::has_account(call, origin.buyer);
   if (unknown.has_buyer) co_return unknown;
-  const auto payee = co_await recovery::has_account(call, origin.books.payee);
-  if (!payee) co_return tl::unexpected{payee.error()};
-  unknown.has_payee = *payee;
+  unknown.has_payee = co_await recovery::has_account(call, origin.books.payee);
   co_return unknown;
 }
 
@@ -176,18 +170,14 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   if (record.is_paid || lost.has_order) outcome.order = record.origin.value().order;
   if (!record.is_paid) {
     const auto cancelled = co_await recovery::cancel_intent(call, record.id);
-    if (!cancelled) co_return tl::unexpected{cancelled.error()};
-    outcome.repaired = cancelled->has_value();
+    outcome.repaired = cancelled.has_value();
     outcome.detail += outcome.repaired ? "; its intent is cancelled"
-                                       : ", and could not cancel it: " + cancelled->error().why;
+                                       : ", and could not cancel it: " + cancelled.error().why;
     co_return outcome;
   }
   // This comes first, because a later run does not return to a payment that is adopted.
-  if (!lost.is_order_open && record.origin->resale) {
-    const auto told = co_await tell_givers(call, record);
-    if (!told) co_return tl::unexpected{told.error()};
-  }
-  const auto order = co_await recovery::adopt(call, scope.mode, lost, may_refund);
+  if (!lost.is_order_open && record.origin->resale) co_await tell_givers(call, record);
+  const auto order = co_await attempt(recovery::adopt(call, scope.mode, lost, may_refund));
   if (!order && !is(order.error(), Rejection::payment_mismatch))
     co_return tl::unexpected{order.error()};
   outcome.repaired = order.has_value();

@@ -122,6 +122,14 @@ class Run {
     return tl::unexpected{std::string{"the node is stopping"}};
   }
 
+  // The same for a task. Each attempt calls `make_task` for a new one.
+  template <class T, class MakeTask>
+  Step<T> await_task(const char* what, const MakeTask& make_task,
+                     int attempts = attempts_per_step) const {
+    return await<Answered<T>>(
+        what, [&](auto done) { make_task().start(done); }, attempts);
+  }
+
   template <class T>
   Step<T> read_page(const std::function<AdminResult<T>()>& list) const {
     return await<AdminResult<T>>("read the gateway", [&](auto done) {
@@ -130,10 +138,8 @@ class Run {
   }
 
   Step<void> tell_treasury(const Treasury::Command& command) const {
-    const auto ask = [&](auto done) {
-      market_.ledger.ask_treasury(command, call().ask_options(), done);
-    };
-    return await<Answered<Seen<Treasury>>>("write the ledger", ask).map([](const auto&) {});
+    const auto ask = [&] { return market_.ledger.ask_treasury(command, call().ask_options()); };
+    return await_task<Seen<Treasury>>("write the ledger", ask).map([](const auto&) {});
   }
 
   // ---- reading
@@ -143,8 +149,8 @@ class Run {
     PageRequest request{orders_per_page, std::nullopt, "reconciliation"};
     std::size_t count = 0;
     do {
-      const auto page = await<Answered<Page<OrderRow>>>(
-          "read the orders", [&](auto done) { market_.payments.all_orders(request, done); });
+      const auto page = await_task<Page<OrderRow>>(
+          "read the orders", [&] { return market_.payments.all_orders(request); });
       if (!page) return tl::unexpected{page.error()};
       for (const OrderRow& row : page->rows) visit(row);
       request.after = page->next;
@@ -157,8 +163,8 @@ class Run {
 
   Step<void> read_restore() {
     if (!has_ledger_) return {};
-    const auto treasury = await<Answered<Seen<Treasury>>>(
-        "read the ledger", [&](auto done) { market_.ledger.treasury(call().deadline(), done); });
+    const auto treasury = await_task<Seen<Treasury>>(
+        "read the ledger", [&] { return market_.ledger.treasury(call().deadline()); });
     if (!treasury) return tl::unexpected{treasury.error()};
     posted_costs_ = treasury->state->costs;
     if (!treasury->state->restored_at) return {};
@@ -232,8 +238,8 @@ class Run {
   // ---- orders
 
   Step<Seen<Order>> read_order(const OrderId& id) const {
-    return await<Answered<Seen<Order>>>(
-        "read the orders", [&](auto done) { market_.orders.get(id, call().deadline(), done); });
+    return await_task<Seen<Order>>("read the orders",
+                                   [&] { return market_.orders.get(id, call().deadline()); });
   }
 
   // The shop keeps selling during a run, so a difference counts only if a second reading of both
@@ -287,10 +293,8 @@ class Run {
   bool repair(const GatewayLedger& ledger, const PaymentLocation& where,
               const Order::Payment* known) const {
     const auto read = [&](SyncTopic topic) {
-      const auto sync = [&](auto done) {
-        market_.payments.sync(where, topic, call().deadline(), done);
-      };
-      return await<Answered<Seen<Order>>>("read a payment", sync, /*attempts=*/1);
+      const auto sync = [&] { return market_.payments.sync(where, topic, call().deadline()); };
+      return await_task<Seen<Order>>("read a payment", sync, /*attempts=*/1);
     };
     // A chargeback may have been won on appeal. Otherwise it would seem to return the whole payment
     // together with a later refund, and the tickets would be taken back.
@@ -306,10 +310,10 @@ class Run {
     const Order::Payment* payment = order->state->find_payment(where.payment);
     if (!payment || !payment->books) return true;
     for (const Order::Observe& news : unread_news(ledger, *order->state, *payment)) {
-      const auto observe = [&](auto done) {
-        market_.orders.ask(where.order, news, call().ask_options(), done);
+      const auto observe = [&] {
+        return market_.orders.ask(where.order, news, call().ask_options());
       };
-      if (!await<Answered<Seen<Order>>>("record what the gateway reports", observe)) return false;
+      if (!await_task<Seen<Order>>("record what the gateway reports", observe)) return false;
     }
     return true;
   }
@@ -322,8 +326,8 @@ class Run {
       PayeeCheck check = restore_ ? PayeeCheck::restored : PayeeCheck::routine;
       // Anybody else may be the payee of another shop on the same account.
       if (may_recover_ && ledger_->is_payee_of_an_order(each.first)) check = PayeeCheck::recovering;
-      const auto report = await<Answered<PayeeReport>>("record the transfers", [&](auto done) {
-        reconcile_payee(call(), ledger_->scope(), each.first, each.second, check)(done);
+      const auto report = await_task<PayeeReport>("record the transfers", [&] {
+        return reconcile_payee(call(), ledger_->scope(), each.first, each.second, check);
       });
       if (!report) return tl::unexpected{report.error()};
       if (report->is_known) known.insert(each.first);
@@ -341,8 +345,8 @@ class Run {
   Step<void> recover_lost_payments() {
     std::vector<UnknownPayment> unknown = ledger_->unknown_records();
     for (UnknownPayment& each : unknown) {
-      auto identified = await<Answered<UnknownPayment>>(
-          "read the orders", [&](auto done) { identify_payment(call(), each)(done); });
+      auto identified = await_task<UnknownPayment>("read the orders",
+                                                   [&] { return identify_payment(call(), each); });
       if (!identified) return tl::unexpected{identified.error()};
       each = *std::move(identified);
     }
@@ -365,9 +369,9 @@ class Run {
           deferred_.insert(resale->from);
         continue;
       }
-      const auto outcome = await<Answered<PaymentDifference>>(
-          "recover a lost payment",
-          [&](auto done) { recover_payment(call(), ledger_->scope(), lost, may_undo)(done); });
+      const auto outcome = await_task<PaymentDifference>("recover a lost payment", [&] {
+        return recover_payment(call(), ledger_->scope(), lost, may_undo);
+      });
       if (!outcome) return tl::unexpected{outcome.error()};
       recovered_.push_back(*outcome);
     }
@@ -380,8 +384,8 @@ class Run {
       if (needs_restore_notices(*restore_, row.state)) concerned.push_back(row);
     });
     for (auto row = concerned.begin(); done && row != concerned.end(); ++row) {
-      const auto queue = [&](auto then) { queue_restore_notices(call(), *restore_, *row)(then); };
-      done = await<Answered<std::monostate>>("queue a mail", queue).map([](const auto&) {});
+      const auto queue = [&] { return queue_restore_notices(call(), *restore_, *row); };
+      done = await_task<std::monostate>("queue a mail", queue).map([](const auto&) {});
     }
     return done;
   }

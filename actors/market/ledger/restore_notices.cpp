@@ -16,14 +16,12 @@ namespace {
 
 using Notices = std::map<MailId, Mail::Queue>;
 
-Task<std::monostate> queue_all(Invocation call, Notices notices) {
+Task<> queue_all(Invocation call, Notices notices) {
   for (const auto& [id, notice] : notices) {
     const Mail::Command mail = notice;
-    const auto queued =
-        co_await task_of(call.market.outbox, &MailOutbox::ask, id, mail, call.ask_options());
-    if (!queued) co_return tl::unexpected{queued.error()};
+    co_await call.market.outbox.ask(id, mail, call.ask_options());
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& order) {
@@ -43,8 +41,7 @@ bool may_have_missed_a_return(const RestoreTimes& times, const Order::State& ord
 Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
   const auto cleared =
       co_await clear_order(call.market, row.state.clearer(), row.id, call.deadline());
-  if (!cleared) co_return tl::unexpected{cleared.error()};
-  const Order::State& order = *cleared->state;
+  const Order::State& order = *cleared.state;
   Notices notices;
   const auto add = [&](MailKind kind, const UserId& to, const OrderId& about) {
     const auto origin =
@@ -53,20 +50,16 @@ Task<Notices> restate_sale(Invocation call, TimeMs restored_at, OrderRow row) {
         {kind, to, about.hex(), order.ticket.title}, {}, about};
   };
   for (const LineItem& line : order.items()) {
-    const auto read =
-        co_await task_of(call.market.tickets, &TicketService::get, line.ticket, call.deadline());
-    if (!read) co_return tl::unexpected{read.error()};
-    const Ticket::State& ticket = *read->state;
+    const auto read = co_await call.market.tickets.get(line.ticket, call.deadline());
+    const Ticket::State& ticket = *read.state;
     if (ticket.valid_code() && ticket.sale()->order == row.id && !ticket.admission &&
         !order.find_return(line.ticket))
       add(MailKind::tickets_restated, ticket.sale()->holder.value_or(order.buyer), row.id);
     if (is_passed_on(order, line.ticket)) continue;
     for (const Ticket::Resold& link : ticket.resales) {
       if (!link.by_payout) continue;
-      const auto resale =
-          co_await task_of(call.market.orders, &OrderService::get, link.to, call.deadline());
-      if (!resale) co_return tl::unexpected{resale.error()};
-      const Order::State& sold = *resale->state;
+      const auto resale = co_await call.market.orders.get(link.to, call.deadline());
+      const Order::State& sold = *resale.state;
       if (proceeds_of(sold) > Money{})
         add(MailKind::resale_restated, sold.resale.value().reseller, link.to);
     }
@@ -81,7 +74,7 @@ bool needs_restore_notices(const RestoreTimes& times, const Order::State& order)
   return times.has_undone_resale(order) || restore_notices::may_have_missed_a_return(times, order);
 }
 
-Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row) {
+Task<> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row) {
   const Order::State& order = row.state;
   restore_notices::Notices notices;
   if (times.has_undone_resale(order)) {
@@ -91,21 +84,17 @@ Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, 
                                        {},
                                        row.id};
   } else {
-    auto found = co_await restore_notices::restate_sale(call, times.restored_at, row);
-    if (!found) co_return tl::unexpected{found.error()};
-    notices = *std::move(found);
+    notices = co_await restore_notices::restate_sale(call, times.restored_at, row);
   }
   co_return co_await restore_notices::queue_all(call, std::move(notices));
 }
 
-Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge) {
+Task<> tell_givers(Invocation call, GatewayRecord charge) {
   const ResaleOrigin& resale = charge.origin.value().resale.value();
-  const auto order =
-      co_await task_of(call.market.orders, &OrderService::get, resale.from, call.deadline());
+  const auto order = co_await attempt(call.market.orders.get(resale.from, call.deadline()));
   if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
-  if (!order || !order->state->captured_payment()) co_return std::monostate{};  // it is lost too
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::get, resale.ticket, call.deadline());
+  if (!order || !order->state->captured_payment()) co_return {};  // it is lost too
+  const auto ticket = co_await attempt(call.market.tickets.get(resale.ticket, call.deadline()));
   if (!ticket && !is(ticket.error(), Rejection::not_found))
     co_return tl::unexpected{ticket.error()};
   const UserId& buyer = order->state->buyer;

@@ -6,8 +6,6 @@
 // now.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/ledger/reconciliation_restore.hpp"
 
 namespace usher {
@@ -15,11 +13,11 @@ namespace usher {
 [[nodiscard]] bool needs_restore_notices(const RestoreTimes& times, const Order::State& order);
 
 // A repeat after the same restore sends no second mail.
-Task<std::monostate> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row);
+Task<> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row);
 
 // The lost resale's order tells the reseller. If the ticket was a gift, this tells its holder in
 // the backup and, without payouts, the buyer whose card is refunded. The mails take their ids from
 // the charge, so a repeated run sends no more.
-Task<std::monostate> tell_givers(Invocation call, GatewayRecord charge);
+Task<> tell_givers(Invocation call, GatewayRecord charge);
 
 }  // namespace usher

@@ -6,14 +6,12 @@
 
 namespace usher {
 
-Task<std::monostate> require_reconciled(Invocation call) {
+Task<> require_reconciled(Invocation call) {
   if (call.market.ledger.gateway().mode() == PaymentMode::sandbox || !all_nodes_read_release_0_4())
-    co_return std::monostate{};
-  const auto treasury =
-      co_await task_of(call.market.ledger, &LedgerService::treasury, call.deadline());
-  if (!treasury) co_return tl::unexpected{treasury.error()};
-  if (treasury->state->restored_at) co_return rejected_as(Rejection::awaits_reconciliation);
-  co_return std::monostate{};
+    co_return {};
+  const auto treasury = co_await call.market.ledger.treasury(call.deadline());
+  if (treasury.state->restored_at) co_return rejected_as(Rejection::awaits_reconciliation);
+  co_return {};
 }
 
 }  // namespace usher

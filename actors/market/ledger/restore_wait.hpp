@@ -1,8 +1,6 @@
 // The wait of a restored shop, which does not know what it paid after its backup.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 
@@ -10,6 +8,6 @@ namespace usher {
 
 // Rejected as awaits_reconciliation from a restore until a reconciliation has caught up.
 // A shop with the sandbox gateway never waits, and nor does a cluster that has no ledger yet.
-Task<std::monostate> require_reconciled(Invocation call);
+Task<> require_reconciled(Invocation call);
 
 }  // namespace usher

@@ -1,5 +1,6 @@
 #include "actors/market/listings/ticket_service.hpp"
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/making.hpp"
@@ -77,35 +78,39 @@ class Service final : public TicketService {
     define_lists<ForSale, TicketsOf, TicketHistory>(queries, readers);
   }
 
-  void ask(TicketId id, Ticket::Command command, AskOptions options,
-           Callback<Seen<Ticket>> done) override {
-    if (!all_nodes_read(command)) return done(awaits_upgrade());
-    if (auto* reserve = std::get_if<Ticket::Reserve>(&command); reserve && reservations_.is_on())
-      return reservations_.reserve(id, std::move(*reserve), options, std::move(done));
-    queries_.door().ask<Ticket>(id, std::move(command), options, std::move(done));
+  Task<Seen<Ticket>> ask(TicketId id, Ticket::Command command, AskOptions options) override {
+    if (!all_nodes_read(command)) return answered<Seen<Ticket>>(awaits_upgrade());
+    auto* reserve = std::get_if<Ticket::Reserve>(&command);
+    if (!reserve || !reservations_.is_on())
+      return ask_aggregate<Ticket>(queries_.door(), id, std::move(command), options);
+    return from_callback<Seen<Ticket>>([this, id, reservation = std::move(*reserve),
+                                        options](Callback<Seen<Ticket>> done) mutable {
+      reservations_.reserve(id, std::move(reservation), options, std::move(done));
+    });
   }
-  void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
-    queries_.door().get<Ticket>(id, deadline, std::move(done));
+  Task<Seen<Ticket>> get(TicketId id, TimeMs deadline) override {
+    return read_aggregate<Ticket>(queries_.door(), id, deadline);
   }
   std::optional<Seen<Ticket>> peek(const TicketId& id) const override {
     return queries_.door().peek<Ticket>(id);
   }
-  void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
-    queries_.door().get_stale<Ticket>(id, deadline, std::move(done));
+  Task<Seen<Ticket>> get_stale(TicketId id, TimeMs deadline) override {
+    return from_callback<Seen<Ticket>>([this, id, deadline](Callback<Seen<Ticket>> done) {
+      queries_.door().get_stale<Ticket>(id, deadline, std::move(done));
+    });
   }
   std::optional<DurationMs> lag_ms() const override { return queries_.door().lag_ms(); }
 
-  void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override {
-    run_list(queries_, readers_, ForSale{std::move(search)}, std::move(done));
+  Task<Page<TicketRow>> tickets_for_sale(TicketSearch search) override {
+    return read_list(queries_, readers_, ForSale{std::move(search)});
   }
 
-  void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) override {
-    run_list(queries_, readers_, TicketsOf{std::move(owner), std::move(page)}, std::move(done));
+  Task<Page<TicketRow>> tickets_of(UserId owner, PageRequest page) override {
+    return read_list(queries_, readers_, TicketsOf{std::move(owner), std::move(page)});
   }
 
-  void history(TicketId id, Piece piece,
-               Callback<std::vector<HistoryEntry<Ticket>>> done) override {
-    run_list(queries_, readers_, TicketHistory{id, std::move(piece)}, rows_only(std::move(done)));
+  Task<std::vector<HistoryEntry<Ticket>>> history(TicketId id, Piece piece) override {
+    return rows_only(read_list(queries_, readers_, TicketHistory{id, std::move(piece)}));
   }
 
  private:
@@ -114,36 +119,30 @@ class Service final : public TicketService {
   LimitedReservations& reservations_;
 };
 
-class Offering final : public Making<Ticket, Offered> {
- public:
-  Offering(Market& market, Ticket::Listing listing, MadeOnce once, Callback<Offered> done)
-      : Making(market, listing.owner, std::move(once), std::move(done)),
-        listing_(std::move(listing)) {}
+struct Offering {
+  using Made = Offered;
+  Market& market;
+  Ticket::Listing listing;
 
- private:
-  TicketId draw() override { return market_.ids.new_ticket_id(); }
-  void ask(const TicketId& id, Callback<std::optional<Offered>> done) override {
-    auto on_answer = [id, done = std::move(done)](Answered<Seen<Ticket>> ticket) {
-      if (!ticket) return done(tl::unexpected(std::move(ticket.error())));
-      if (ticket->version != 1) return done(std::optional<Offered>{});
-      done(std::optional{Offered{id, *ticket->state}});
-    };
-    market_.tickets.ask(id, Ticket::Create{listing_}, ask_options(), std::move(on_answer));
+  const UserId& user() const { return listing.owner; }
+  TicketId draw() const { return market.ids.new_ticket_id(); }
+  Task<Seen<Ticket>> ask(const TicketId& id, AskOptions options) const {
+    return market.tickets.ask(id, Ticket::Create{listing}, options);
   }
-  std::optional<Offered> recognised(const TicketId& id, const Ticket::State& first) const override {
+  std::optional<Offered> made(const TicketId& id, const Seen<Ticket>& ticket) const {
+    if (ticket.version != 1) return std::nullopt;
+    return Offered{id, *ticket.state};
+  }
+  Task<std::vector<HistoryEntry<Ticket>>> history(const TicketId& id, Piece piece) const {
+    return market.tickets.history(id, std::move(piece));
+  }
+  std::optional<Offered> recognised(const TicketId& id, const Ticket::State& first) const {
     // Release 0.1.0 and tickets.titles = "any" store the title without normalizing it.
-    if (first.listing.owner != listing_.owner || first.listing.price != listing_.price ||
-        normal_form(first.listing.title) != normal_form(listing_.title))
+    if (first.listing.owner != listing.owner || first.listing.price != listing.price ||
+        normal_form(first.listing.title) != normal_form(listing.title))
       return std::nullopt;
     return Offered{id, first};
   }
-
-  void history(const TicketId& id, Piece piece,
-               Callback<std::vector<HistoryEntry<Ticket>>> done) override {
-    market_.tickets.history(id, std::move(piece), std::move(done));
-  }
-
-  const Ticket::Listing listing_;
 };
 
 }  // namespace
@@ -155,9 +154,8 @@ std::unique_ptr<TicketService> make_ticket_service(RemoteQueries& queries,
   return std::make_unique<ticket_detail::Service>(queries, readers, reservations);
 }
 
-void offer_ticket(Market& market, Ticket::Listing listing, MadeOnce once, Callback<Offered> done) {
-  std::make_shared<ticket_detail::Offering>(market, std::move(listing), once, std::move(done))
-      ->start();
+Task<Offered> offer_ticket(Market& market, Ticket::Listing listing, MadeOnce once) {
+  return make_once(market, std::move(once), ticket_detail::Offering{market, std::move(listing)});
 }
 
 }  // namespace usher

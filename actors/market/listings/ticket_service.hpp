@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/market/core/once.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/search/ticket_search.hpp"
 
@@ -20,20 +21,18 @@ class TicketService {
   virtual ~TicketService() = default;
 
   // A reservation counts against its buyer's limit.
-  virtual void ask(TicketId id, Ticket::Command command, AskOptions options,
-                   Callback<Seen<Ticket>> done) = 0;
-  virtual void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
+  virtual Task<Seen<Ticket>> ask(TicketId id, Ticket::Command command, AskOptions options) = 0;
+  virtual Task<Seen<Ticket>> get(TicketId id, TimeMs deadline) = 0;
   // What get() would answer, if that is known without waiting.
   [[nodiscard]] virtual std::optional<Seen<Ticket>> peek(const TicketId& id) const = 0;
   // Reads this node's copy, also without a quorum. It misses only writes of the last lag_ms(),
   // which is nullopt if no bound is known.
-  virtual void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
+  virtual Task<Seen<Ticket>> get_stale(TicketId id, TimeMs deadline) = 0;
   [[nodiscard]] virtual std::optional<DurationMs> lag_ms() const = 0;
 
-  virtual void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) = 0;
-  virtual void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) = 0;
-  virtual void history(TicketId id, Piece piece,
-                       Callback<std::vector<HistoryEntry<Ticket>>> done) = 0;
+  virtual Task<Page<TicketRow>> tickets_for_sale(TicketSearch search) = 0;
+  virtual Task<Page<TicketRow>> tickets_of(UserId owner, PageRequest page) = 0;
+  virtual Task<std::vector<HistoryEntry<Ticket>>> history(TicketId id, Piece piece) = 0;
 };
 
 [[nodiscard]] std::unique_ptr<TicketService> make_ticket_service(RemoteQueries& queries,
@@ -45,6 +44,6 @@ struct Offered {
   TicketId id;
   Ticket::State state;
 };
-void offer_ticket(Market& market, Ticket::Listing listing, MadeOnce once, Callback<Offered> done);
+Task<Offered> offer_ticket(Market& market, Ticket::Listing listing, MadeOnce once);
 
 }  // namespace usher

@@ -114,25 +114,24 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   std::shared_ptr<const Order::State> order;
   if (!names_a_ticket(request.kind) && !names_a_show(request.kind) &&
       request.kind != MailKind::gift) {
-    const auto read =
-        co_await task_of(call.market.orders, &OrderService::get, *about, call.deadline());
+    const auto read = co_await attempt(call.market.orders.get(*about, call.deadline()));
     if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
     if (read) order = read->state;
   }
   if (order) facts.order = order_now(*order);
   auto show_id = show_of_mail(request.kind, *about, order.get());
   if (request.kind == MailKind::gift) {
-    const auto offered = co_await tickets_of_gift(call, GiftId{about->bytes()});
+    const auto offered = co_await attempt(tickets_of_gift(call, GiftId{about->bytes()}));
     if (offered) show_id = only_show_of(*offered);
   }
   if (show_id) {
-    auto show = co_await show_summary(call, *show_id);
+    auto show = co_await attempt(show_summary(call, *show_id));
     if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
     if (show) facts.show = *std::move(show);
   }
   if (facts.show && names_a_ticket(request.kind)) {
-    const auto ticket = co_await task_of(call.market.tickets, &TicketService::get,
-                                         TicketId{about->bytes()}, call.deadline());
+    const auto ticket =
+        co_await attempt(call.market.tickets.get(TicketId{about->bytes()}, call.deadline()));
     if (ticket && !ticket->state->seat.number.empty())
       facts.seat = seat_text(ticket->state->seat, language);
   }
@@ -155,14 +154,14 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   std::variant<OrderId, TicketId> id = *about;
   if (names_a_ticket(request.kind)) id = TicketId{about->bytes()};
   const Invocation as_recipient{call.market, request.to, call.step_ms};
-  auto tickets = co_await printable_tickets(as_recipient, id, currency, language);
+  auto tickets = co_await attempt(printable_tickets(as_recipient, id, currency, language));
   // A rejection means that the ticket changed hands while the mail waited.
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
   if (!gives_back(request.kind)) co_return facts;
-  const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of,
-                                     std::get<TicketId>(id), request.to, call.deadline());
+  const auto pass = co_await attempt(
+      call.market.admission.pass_of(std::get<TicketId>(id), request.to, call.deadline()));
   if (!pass && std::holds_alternative<Failure>(pass.error().why))
     co_return tl::unexpected{pass.error()};
   facts.is_on_resale = pass && pass->status == Pass::Status::on_resale;

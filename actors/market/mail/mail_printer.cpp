@@ -16,7 +16,10 @@ MailPrinter::MailPrinter(Market& market, RemoteQueries& queries, std::size_t wor
   queries.define(QueryNumber::ticket_pdf, [this](std::string_view bytes) {
     std::optional<RemoteQueries::Task> task;
     if (auto tickets = read_all<std::vector<PrintedTicket>>(bytes))
-      task.emplace().start = print_here(*std::move(tickets));
+      task.emplace().start = [this,
+                              pages = *std::move(tickets)](Callback<std::string> done) mutable {
+        print_here(std::move(pages)).start(std::move(done));
+      };
     return task;
   });
 }
@@ -27,7 +30,8 @@ Task<std::string> MailPrinter::print(std::vector<PrintedTicket> tickets) {
     ByteWriter arguments;
     put(arguments, tickets);
     const QueryRequest request{QueryNumber::ticket_pdf, ShardSet(1), arguments.take()};
-    auto pdf = co_await task_of(queries_, &RemoteQueries::ask_node, node, request);
+    auto pdf = co_await attempt(from_callback<std::string>(
+        [&](Callback<std::string> done) { queries_.ask_node(node, request, std::move(done)); }));
     if (pdf) co_return pdf;
   }
   co_return co_await print_here(std::move(tickets));
@@ -35,12 +39,12 @@ Task<std::string> MailPrinter::print(std::vector<PrintedTicket> tickets) {
 
 Task<std::string> MailPrinter::print_here(std::vector<PrintedTicket> tickets) {
   const Invocation call{market_, {}, 0};
-  const auto brand = co_await market_.identity.brand(call);
+  const auto brand = co_await attempt(market_.identity.brand(call));
   for (PrintedTicket& ticket : tickets) ticket.brand = brand.value_or(nullptr);
   const UserId nobody;
   Printout content{std::move(tickets)};
-  auto pdf = co_await task_of(pool_, &PrinterPool::print, nobody, std::move(content));
-  if (pdf) ++printed_;
+  auto pdf = co_await pool_.print(nobody, std::move(content));
+  ++printed_;
   co_return pdf;
 }
 

@@ -67,7 +67,7 @@ Mailer::Mailer(Market& market, MailPrinter& printer, MailerOptions options, Mail
       rate_(options_.per_minute_max) {
   thread_ = std::thread{[this] {
     const auto until_stopped = asio::make_work_guard(loop_);
-    run()([this](const Answered<std::monostate>&) { loop_.stop(); });
+    run().start([this](const Answered<std::monostate>&) { loop_.stop(); });
     loop_.run();
   }};
 }
@@ -87,20 +87,20 @@ void Mailer::stop() {
 
 template <class T>
 Task<T> Mailer::on_loop(Task<T> task) {
-  return Task<T>{[this, task = std::move(task)](Callback<T> done) mutable {
-    task([this, done = std::move(done)](Answered<T> answer) {
+  return from_callback<T>([this, task = std::move(task)](Callback<T> done) mutable {
+    std::move(task).start([this, done = std::move(done)](Answered<T> answer) {
       asio::post(loop_, std::function<void()>{[done, answer = std::move(answer)]() mutable {
                    done(std::move(answer));
                  }});
     });
-  }};
+  });
 }
 
 Mailer::Step Mailer::sleep(DurationMs duration) {
-  return Step{[this, duration](const Callback<std::monostate>& done) {
+  return from_callback<std::monostate>([this, duration](const Callback<std::monostate>& done) {
     wake_.expires_after(std::chrono::milliseconds{duration});
     wake_.async_wait([done](asio::error_code) { done(std::monostate{}); });
-  }};
+  });
 }
 
 // After a failure one mail at a time probes the server, at growing intervals. So an outage costs
@@ -111,13 +111,13 @@ Mailer::Step Mailer::run() {
     if (--draining_ == 0) wake_.cancel();
   };
   while (!is_stopping_) {
-    co_await refill();
+    co_await attempt(refill());
     const bool is_idle = due_.empty();
     if (is_idle) failures_in_a_row_ = 0;
     const std::size_t allowed = rate_.take(due_.size(), mailer_steady_ms());
     due_.erase(due_.begin() + static_cast<std::ptrdiff_t>(allowed), due_.end());
     draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
-    for (std::size_t left = draining_; left > 0; --left) drain()(on_drained);
+    for (std::size_t left = draining_; left > 0; --left) drain().start(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
     // Reading the outbox asks every shard, so only a backlog is read again at once.
     if (is_stopping_ ||
@@ -127,31 +127,30 @@ Mailer::Step Mailer::run() {
         std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
     co_await sleep(pause);
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 Mailer::Step Mailer::refill() {
   due_.clear();
   if (!options_.is_leader()) {
     gauges_.waiting = 0;
-    co_return std::monostate{};
+    co_return {};
   }
-  auto page = co_await on_loop(task_of(call_.market.outbox, &MailOutbox::next, mails_per_round));
-  if (!page) co_return tl::unexpected{page.error()};
-  if (page->rows.size() < mails_per_round) {
-    gauges_.waiting = page->rows.size();
+  auto page = co_await on_loop(call_.market.outbox.next(mails_per_round));
+  if (page.rows.size() < mails_per_round) {
+    gauges_.waiting = page.rows.size();
   } else if (mailer_steady_ms() >= count_at_) {
     count_at_ = mailer_steady_ms() + outbox_count_ms;
-    const auto size = co_await on_loop(task_of(call_.market.outbox, &MailOutbox::size));
+    const auto size = co_await attempt(on_loop(call_.market.outbox.size()));
     if (size) gauges_.waiting = *size;
   }
-  for (MailRow& row : page->rows) {
+  for (MailRow& row : page.rows) {
     const DurationMs ahead = row.state.due - call_.market.now();
     // Further ahead than any retry means that the clock was set back.
     if (row.state.attempts == 0 || ahead <= 0 || ahead > 2 * Mail::retry_ms_max)
       due_.push_back(std::move(row));
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 Mailer::Step Mailer::drain() {
@@ -161,12 +160,12 @@ Mailer::Step Mailer::drain() {
     std::optional<Mail::Command> result;
     if (auto earlier = unrecorded_.extract(mail.id)) result = std::move(earlier.mapped());
     if (!result) {
-      const auto attempted = co_await attempt(mail);
+      const auto attempted = co_await attempt(try_sending(mail));
       result = attempted ? *attempted : unread(attempted.error());
       count(mail, *result);
     }
-    const auto recorded = co_await on_loop(
-        task_of(call_.market.outbox, &MailOutbox::ask, mail.id, *result, call_.ask_options()));
+    const auto recorded =
+        co_await attempt(on_loop(call_.market.outbox.ask(mail.id, *result, call_.ask_options())));
     if (!recorded) {
       if (unrecorded_.size() >= unrecorded_mails_max) unrecorded_.erase(unrecorded_.begin());
       unrecorded_.emplace(mail.id, *result);
@@ -174,7 +173,7 @@ Mailer::Step Mailer::drain() {
     }
     if (!recorded || is_failed_attempt(*result)) break;
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 void Mailer::count(const MailRow& mail, const Mail::Command& result) {
@@ -194,7 +193,7 @@ void Mailer::count(const MailRow& mail, const Mail::Command& result) {
         {{"mail", mail.id.hex()}, {"user", mail.state.request.to.text}, {"why", name_of(outcome)}});
 }
 
-Task<Mail::Command> Mailer::attempt(MailRow mail) {
+Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   MailRequest& request = mail.state.request;
   const TimeMs now = call_.market.now();
   // Below cluster version 13, failed mail cannot be listed and resent, so it keeps waiting.
@@ -202,7 +201,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
   const std::optional<OrderId> order = mail.state.order.as_optional();
-  auto recipient = co_await on_loop(recipient_of(call_, request, order));
+  auto recipient = co_await attempt(on_loop(recipient_of(call_, request, order)));
   // A gift stands even if its giver's details have been erased.
   if (request.kind == MailKind::gift && !recipient && is(recipient.error(), Rejection::not_found))
     recipient = Recipient{};
@@ -214,27 +213,25 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   const std::string email = mail.state.address.value_or(recipient->email);
   const Language language{recipient->language()};
   const auto brand = co_await on_loop(call_.market.identity.brand(call_));
-  if (!brand) co_return tl::unexpected{brand.error()};
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency, language));
-  if (!facts) co_return tl::unexpected{facts.error()};
   // The order may have been corrected or claimed between the two reads. The new codes must not go
   // to the old address.
   if (order_of_guest(request.to) && carries_tickets(request.kind)) {
-    const auto again = co_await on_loop(recipient_of(call_, request, order));
+    const auto again = co_await attempt(on_loop(recipient_of(call_, request, order)));
     if (!again || again->email != recipient->email || again->guest != recipient->guest)
       co_return failed_with(Failure::unavailable);
   }
   if ((request.kind == MailKind::ticket_reinstated || request.kind == MailKind::handover_lost ||
        request.kind == MailKind::tickets_restated || request.kind == MailKind::resale_restated) &&
-      facts->overtaken == Overtaken::otherwise)
+      facts.overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
-  if (request.kind == MailKind::resale_restated) request.amount = facts->order.withheld;
-  if (request.kind == MailKind::message && !facts->message)
+  if (request.kind == MailKind::resale_restated) request.amount = facts.order.withheld;
+  if (request.kind == MailKind::message && !facts.message)
     co_return finished(MailOutcome::obsolete);
   if (email.empty() && recipient->is_lost)
     co_return failed(MailOutcome::rejected,
                      "A restore has lost the recipient, and Stripe has no address");
-  if (email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
+  if (email.empty() && facts.tickets.empty()) co_return finished(MailOutcome::obsolete);
   if (email.empty())
     co_return failed(MailOutcome::rejected,
                      "The account is closed, so nobody has this ticket. See the stranded tickets");
@@ -245,8 +242,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!budget_.take(name.text, is_confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
-  MailMessage message = compose(mail, *recipient, *address, *facts, **brand);
-  const auto delivered = co_await deliver(std::move(message), facts->tickets);
+  MailMessage message = compose(mail, *recipient, *address, facts, *brand);
+  const auto delivered = co_await attempt(deliver(std::move(message), facts.tickets));
   const std::optional<MailError> error = delivered.value_or(MailError{"The PDF could not be made"});
   if (!error) co_return finished(MailOutcome::sent);
   if (error->is_permanent) {
@@ -323,16 +320,12 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
 
 Task<std::optional<MailError>> Mailer::deliver(MailMessage message,
                                                std::vector<PrintedTicket> tickets) {
-  if (!tickets.empty()) {
-    auto pdf = co_await on_loop(printer_.print(std::move(tickets)));
-    if (!pdf) co_return tl::unexpected{pdf.error()};
-    message.pdf = *std::move(pdf);
-  }
+  if (!tickets.empty()) message.pdf = co_await on_loop(printer_.print(std::move(tickets)));
   using Result = std::optional<MailError>;
-  Task<Result> sending{[&](const Callback<Result>& done) {
+  const auto send_on_worker = [&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(send(message)); });
-  }};
-  co_return co_await on_loop(std::move(sending));
+  };
+  co_return co_await on_loop(from_callback<Result>(send_on_worker));
 }
 
 std::optional<MailError> Mailer::send(const MailMessage& message) {

@@ -56,13 +56,13 @@ class Mailer {
   void stop();
 
  private:
-  using Step = Task<std::monostate>;
+  using Step = Task<>;
 
   Step run();
   Step refill();
   Step drain();
   // What to record. It fails if the shop could not be read.
-  Task<Mail::Command> attempt(MailRow mail);
+  Task<Mail::Command> try_sending(MailRow mail);
   [[nodiscard]] MailMessage compose(const MailRow& mail, const Recipient& recipient,
                                     std::string address, const MailFacts& facts,
                                     const Brand& brand) const;

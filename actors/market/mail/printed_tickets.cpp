@@ -58,27 +58,18 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
                                                    Currency currency, Language language) {
   AdmissionService& admission = call.market.admission;
   std::vector<Pass> passes;
-  if (const auto* order = std::get_if<OrderId>(&id)) {
-    auto all = co_await task_of(admission, &AdmissionService::passes_of, *order, call.user(),
-                                call.deadline());
-    if (!all) co_return tl::unexpected{all.error()};
-    passes = *std::move(all);
-  } else {
-    auto one = co_await task_of(admission, &AdmissionService::pass_of, std::get<TicketId>(id),
-                                call.user(), call.deadline());
-    if (!one) co_return tl::unexpected{one.error()};
-    passes.push_back(*std::move(one));
-  }
+  if (const auto* order = std::get_if<OrderId>(&id))
+    passes = co_await admission.passes_of(*order, call.user(), call.deadline());
+  else
+    passes.push_back(
+        co_await admission.pass_of(std::get<TicketId>(id), call.user(), call.deadline()));
   std::optional<ShowSummary> show;  // an order's tickets are all for one show
-  if (!passes.empty() && passes.front().ticket.listing.show) {
-    auto summary = co_await show_summary(call, *passes.front().ticket.listing.show);
-    if (!summary) co_return tl::unexpected{summary.error()};
-    show = *std::move(summary);
-  }
+  if (!passes.empty() && passes.front().ticket.listing.show)
+    show = co_await show_summary(call, *passes.front().ticket.listing.show);
   std::vector<PrintedTicket> pages;
   for (const Pass& pass : passes)
     if (!pass.code.empty()) pages.push_back(page_for(pass, show, currency, language));
-  const auto brand = co_await call.market.identity.brand(call);
+  const auto brand = co_await attempt(call.market.identity.brand(call));
   for (PrintedTicket& page : pages) page.brand = brand.value_or(nullptr);
   co_return pages;
 }

@@ -38,10 +38,17 @@ PrinterPool::PrinterPool(std::size_t workers, std::size_t queue_max, bool is_for
       waiting_({.at_once = workers, .queue_max = queue_max}),
       workers_(workers) {}
 
-void PrinterPool::print(const UserId& user, Printout content, Callback<std::string> done) {
-  if (is_stopping_) return done(failed_with(Failure::unavailable));
+Task<std::string> PrinterPool::print(UserId user, Printout content) {
+  return from_callback<std::string>([this, user = std::move(user), content = std::move(content)](
+                                        Callback<std::string> done) mutable {
+    queue(user, {std::move(content), std::move(done)});
+  });
+}
+
+void PrinterPool::queue(const UserId& user, Job job) {
+  if (is_stopping_) return job.done(failed_with(Failure::unavailable));
   std::unique_lock lock{mutex_};
-  const auto refused = waiting_.push(user.text, {std::move(content), std::move(done)});
+  const auto refused = waiting_.push(user.text, std::move(job));
   lock.unlock();
   // A refusal leaves the number of waiting jobs as it was, and each of them has a task.
   if (refused) return refused->done(failed_with(Failure::overloaded));

@@ -6,7 +6,7 @@
 #include <mutex>
 #include <string>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/runtime/scheduling/fair_queue.hpp"
 
@@ -21,7 +21,7 @@ class PrinterPool {
   PrinterPool(std::size_t workers, std::size_t queue_max, bool is_for_mail = false);
 
   // Any thread. If the queue is full, the newest job of the user with the most fails as overloaded.
-  void print(const UserId& user, Printout content, Callback<std::string> done);
+  Task<std::string> print(UserId user, Printout content);
   // Fails the waiting jobs, and returns when the running ones have finished.
   void stop();
 
@@ -31,6 +31,7 @@ class PrinterPool {
     Callback<std::string> done;
   };
 
+  void queue(const UserId& user, Job job);
   void print_next();
 
   const bool is_for_mail_;

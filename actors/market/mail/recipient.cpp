@@ -24,7 +24,8 @@ Task<Recipient> known_to_gateway(Invocation call, AddressRead read) {
   GatewayAdmin* admin = call.market.ledger.gateway().admin();
   if (!admin) co_return failed_with(Failure::unavailable);
   const std::function<AdminResult<std::string>()> work = [admin, read] { return read(*admin); };
-  const auto address = co_await at_gateway<std::string>(call, GatewayEndpoint::reports, work);
+  const auto address =
+      co_await attempt(at_gateway<std::string>(call, GatewayEndpoint::reports, work));
   if (!address || !*address) co_return failed_with(Failure::unavailable);
   Recipient lost{**address, {mailbox_name(**address)}, {}};
   lost.is_lost = true;
@@ -32,9 +33,8 @@ Task<Recipient> known_to_gateway(Invocation call, AddressRead read) {
 }
 
 Task<Recipient> party_to_lost_order(Invocation call, OrderId id, UserId user) {
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  const Order::State& state = *order->state;
+  const auto order = co_await call.market.orders.get(id, call.deadline());
+  const Order::State& state = *order.state;
   if (!state.is_lost) co_return rejected_as(Rejection::not_found);
   const AddressRead read = [user, is_buyer = user == state.buyer,
                             charge = state.payments.front().detail](GatewayAdmin& admin) {
@@ -49,10 +49,8 @@ Task<Recipient> party_to_lost_order(Invocation call, OrderId id, UserId user) {
 }
 
 Task<Recipient> lost_payee(Invocation call, UserId user) {
-  const auto account = co_await task_of(call.market.payments, &PaymentService::payout_account, user,
-                                        call.deadline());
-  if (!account) co_return tl::unexpected{account.error()};
-  const AddressRead read = [id = account->id](GatewayAdmin& admin) {
+  const auto account = co_await call.market.payments.payout_account(user, call.deadline());
+  const AddressRead read = [id = account.id](GatewayAdmin& admin) {
     return admin.address_of_account(id);
   };
   co_return co_await known_to_gateway(call, read);
@@ -74,8 +72,7 @@ Answered<Recipient> invited(const Organisation::State& organisation, const std::
 }
 
 Task<Recipient> account_for(Invocation call, MailRequest request, std::optional<OrderId> about) {
-  const auto found =
-      co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
+  const auto found = co_await attempt(call.market.accounts.account_of(request.to));
   if (!found && is(found.error(), Rejection::not_found)) {
     if (about) co_return co_await party_to_lost_order(call, *about, request.to);
     if (request.kind == MailKind::payout_reversed) co_return co_await lost_payee(call, request.to);
@@ -90,30 +87,27 @@ Task<Recipient> account_for(Invocation call, MailRequest request, std::optional<
 
 Task<Recipient> with_guest_page(Invocation call, Recipient guest, SignedId link) {
   const auto token = co_await guest_token(call, link);
-  if (!token) co_return tl::unexpected{token.error()};
-  guest.guest_page = "/orders/" + link.id.hex() + "#guest=" + *token;
+  guest.guest_page = "/orders/" + link.id.hex() + "#guest=" + token;
   co_return guest;
 }
 
 Task<Recipient> guest_of_lost_order(Invocation call, UserId user, SignedId link) {
   const auto guest = co_await party_to_lost_order(call, link.id, user);
-  if (!guest) co_return guest;
-  co_return co_await with_guest_page(call, *guest, link);
+  co_return co_await with_guest_page(call, guest, link);
 }
 
 // A guest's order may have joined an account while the mail waited.
 Task<Recipient> user_for(Invocation call, MailRequest request, std::optional<OrderId> about) {
   const auto id = order_of_guest(request.to);
   if (!id) co_return co_await account_for(call, request, about);
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, *id, call.deadline());
-  if (!order) co_return tl::unexpected{order.error()};
-  if (order->state->is_lost)
-    co_return co_await guest_of_lost_order(call, request.to, {*id, order->state->placed_at});
-  request.to = order->state->buyer;
+  const auto order = co_await call.market.orders.get(*id, call.deadline());
+  if (order.state->is_lost)
+    co_return co_await guest_of_lost_order(call, request.to, {*id, order.state->placed_at});
+  request.to = order.state->buyer;
   if (!order_of_guest(request.to)) co_return co_await account_for(call, request, about);
-  const std::string email = order->state->contact.value_or(Contact{}).email;
+  const std::string email = order.state->contact.value_or(Contact{}).email;
   if (email.empty()) co_return rejected_as(Rejection::not_found);
-  Recipient guest{email, {mailbox_name(email)}, {}, {}, order->state->guest.as_optional()};
+  Recipient guest{email, {mailbox_name(email)}, {}, {}, order.state->guest.as_optional()};
   if (!guest.guest) co_return guest;
   co_return co_await with_guest_page(call, guest, {*id, guest.guest->link_at});
 }
@@ -123,7 +117,7 @@ Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::St
   for (const Organisation::Member& member : organisation.members) {
     if (member.role != MemberRole::owner) continue;
     request.to = member.user;
-    auto owner = co_await user_for(call, request, std::nullopt);
+    auto owner = co_await attempt(user_for(call, request, std::nullopt));
     if (owner) owner->organisation = organisation.seller.text;
     if (owner || !is(owner.error(), Rejection::not_found)) co_return owner;
   }
@@ -133,7 +127,7 @@ Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::St
 // Empty if it cannot be read. A payment does not wait for an account, which is on another shard.
 Task<std::string> address_for(Invocation call, MailKind kind, UserId user) {
   const MailRequest request{kind, std::move(user)};
-  const auto found = co_await recipient_of(call, request, std::nullopt);
+  const auto found = co_await attempt(recipient_of(call, request, std::nullopt));
   co_return found ? found->email : std::string{};
 }
 
@@ -143,14 +137,13 @@ Task<std::string> address_for(Invocation call, MailKind kind, UserId user) {
 Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional<OrderId> order) {
   if (!recipients::goes_to_seller(request.kind))
     co_return co_await recipients::user_for(call, std::move(request), order);
-  const auto seller = co_await task_of(call.market.organisations, &OrganisationService::get,
-                                       request.to, call.deadline());
+  const auto seller = co_await attempt(call.market.organisations.get(request.to, call.deadline()));
   if (!seller && !is(seller.error(), Rejection::not_found))
     co_return tl::unexpected{seller.error()};
   auto finding = seller && !seller->state->is_personal
                      ? recipients::owner_for(call, request, *seller->state)
                      : recipients::user_for(call, request, order);
-  auto owner = co_await finding;
+  auto owner = co_await attempt(std::move(finding));
   if (request.kind != MailKind::invitation) co_return owner;
   if (!seller) co_return rejected_as(Rejection::not_found);
   auto invited = recipients::invited(*seller->state, request.about);
@@ -161,26 +154,22 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional
 Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall intent) {
   using recipients::address_for;
   const auto sale = co_await read_sale(call.market, intent.order, call.deadline());
-  if (!sale) co_return tl::unexpected{sale.error()};
-  const Order::State& order = *sale->order.state;
+  const Order::State& order = *sale.order.state;
   intent.buyer_address = order.contact.value_or(Contact{}).email;
   if (!order_of_guest(intent.buyer))
-    intent.buyer_address =
-        (co_await address_for(call, MailKind::payment_returned, intent.buyer)).value();
+    intent.buyer_address = co_await address_for(call, MailKind::payment_returned, intent.buyer);
   // Without payouts, a payment does not record its seller when it starts.
-  intent.payment.books->payee = sale->seller;
-  intent.payee_address = (co_await address_for(call, MailKind::sale_lost, sale->seller)).value();
+  intent.payment.books->payee = sale.seller;
+  intent.payee_address = co_await address_for(call, MailKind::sale_lost, sale.seller);
   if (!order.resale) co_return intent;
 
-  const auto ticket =
-      co_await task_of(call.market.tickets, &TicketService::get, order.ticket.id, call.deadline());
-  if (!ticket) co_return tl::unexpected{ticket.error()};
-  const Ticket::Hold* earlier = ticket->state->sale();
+  const auto ticket = co_await call.market.tickets.get(order.ticket.id, call.deadline());
+  const Ticket::Hold* earlier = ticket.state->sale();
   intent.resale = {order.ticket.id, earlier ? earlier->order : OrderId{}, order.resale->reseller,
                    order.resale->by_payout};
   if (!order.resale->by_payout)
     intent.reseller_address =
-        (co_await address_for(call, MailKind::resale_lost, order.resale->reseller)).value();
+        co_await address_for(call, MailKind::resale_lost, order.resale->reseller);
   co_return intent;
 }
 

@@ -6,14 +6,12 @@
 namespace usher {
 
 Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller) {
-  return task_of(call.market.organisations, &OrganisationService::get, std::move(seller),
-                 call.deadline());
+  return call.market.organisations.get(std::move(seller), call.deadline());
 }
 
 Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
                                              Organisation::Command command) {
-  return task_of(call.market.organisations, &OrganisationService::ask, std::move(seller),
-                 std::move(command), call.ask_options());
+  return call.market.organisations.ask(std::move(seller), std::move(command), call.ask_options());
 }
 
 Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user) {
@@ -21,19 +19,16 @@ Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user
   std::vector<OrganisationRow> all;
   PageRequest wanted{rows_per_page, {}, user.text};
   do {
-    const auto page =
-        co_await task_of(call.market.organisations, &OrganisationService::list, user, wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    all.insert(all.end(), page->rows.begin(), page->rows.end());
-    wanted.after = page->next;
+    const auto page = co_await call.market.organisations.list(user, wanted);
+    all.insert(all.end(), page.rows.begin(), page.rows.end());
+    wanted.after = page.next;
   } while (wanted.after);
   co_return all;
 }
 
 Task<Seen<Organisation>> found_organisation(Invocation call, UserId seller, std::string name) {
   const auto known = co_await organisations_of(call, call.user());
-  if (!known) co_return tl::unexpected{known.error()};
-  const auto owned = std::ranges::count_if(*known, [&](const OrganisationRow& row) {
+  const auto owned = std::ranges::count_if(known, [&](const OrganisationRow& row) {
     const Organisation::Member* member = row.state.member(call.user());
     return row.state.seller != seller && member && member->role == MemberRole::owner;
   });
@@ -49,7 +44,7 @@ Task<Seen<Organisation>> name_organisation(Invocation call, UserId seller, std::
   if (seller == call.user()) {
     const Organisation::Command found = Organisation::Found{seller, seller, name};
     auto own = co_await change_organisation(call, seller, found);
-    if (!own || own->state->name == name) co_return own;
+    if (own.state->name == name) co_return own;
   }
   const Organisation::Command rename = Organisation::Rename{call.user(), std::move(name)};
   co_return co_await change_organisation(call, seller, rename);

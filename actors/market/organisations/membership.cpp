@@ -26,7 +26,7 @@ using Record = std::shared_ptr<const Organisation::State>;
 
 // Null if the seller has no record.
 Task<Record> record_of(Invocation call, UserId seller) {
-  const auto read = co_await read_organisation(call, std::move(seller));
+  const auto read = co_await attempt(read_organisation(call, std::move(seller)));
   if (read) co_return read->state;
   if (is(read.error(), Rejection::not_found)) co_return Record{};
   co_return tl::unexpected{read.error()};
@@ -48,17 +48,16 @@ Task<Principal> caller_at(Invocation call, UserId seller) {
   if (!caller.user || caller.user == seller) co_return caller;
   if (caller.membership && caller.membership->seller == seller) co_return caller;
   const auto record = co_await membership::record_of(call, std::move(seller));
-  if (!record) co_return tl::unexpected{record.error()};
-  const Organisation::Member* member = *record ? (*record)->member(*caller.user) : nullptr;
+  const Organisation::Member* member = record ? record->member(*caller.user) : nullptr;
   if (!member) co_return caller;
-  co_return membership::in_role(caller, **record, member->role);
+  co_return membership::in_role(caller, *record, member->role);
 }
 
 Task<Principal> authorise(Invocation call, Action action, UserId seller) {
   if (may(call.caller, action, seller)) co_return call.caller;
   auto caller = co_await caller_at(call, seller);
-  if (!caller || may(*caller, action, seller)) co_return caller;
-  co_return refusal_for(*caller, seller);
+  if (may(caller, action, seller)) co_return caller;
+  co_return refusal_for(caller, seller);
 }
 
 tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller) {
@@ -87,34 +86,30 @@ Task<Principal> holder_of_api_key(Invocation call, std::string token) {
   if (token.size() != signed_size + signature_digits) co_return rejected_as(Rejection::not_owner);
   const UserId seller{token.substr(key_prefix.size(), seller_digits)};
   const auto record = co_await record_of(call, seller);
-  if (!record) co_return tl::unexpected{record.error()};
-  if (!*record) co_return rejected_as(Rejection::not_owner);
+  if (!record) co_return rejected_as(Rejection::not_owner);
   const std::string digest = api_key_digest(token);
-  for (const Organisation::ApiKey& key : (*record)->keys)
-    if (key.digest == digest && !(*record)->has_blocked(key.by))
-      co_return in_role({}, **record, key.role);
+  for (const Organisation::ApiKey& key : record->keys)
+    if (key.digest == digest && !record->has_blocked(key.by))
+      co_return in_role({}, *record, key.role);
   co_return rejected_as(Rejection::not_owner);
 }
 
-Task<std::monostate> require_approval(Invocation call, UserId seller, std::string organizer) {
+Task<> require_approval(Invocation call, UserId seller, std::string organizer) {
   // Nobody can be approved until the whole cluster knows organisations.
-  if (!call.market.rules.sellers_need_approval || !all_nodes_read_release_0_4())
-    co_return std::monostate{};
+  if (!call.market.rules.sellers_need_approval || !all_nodes_read_release_0_4()) co_return {};
   const auto record = co_await membership::record_of(call, std::move(seller));
-  if (!record) co_return tl::unexpected{record.error()};
-  if (!*record)
+  if (!record)
     co_return rejected_as(Rejection::seller_not_approved,
                           "Give your organisation a name, so that the shop can approve it");
-  if (!(*record)->standing.is_approved) co_return rejected_as(Rejection::seller_not_approved);
-  if (organizer.empty() || organizer == (*record)->name) co_return std::monostate{};
+  if (!record->standing.is_approved) co_return rejected_as(Rejection::seller_not_approved);
+  if (organizer.empty() || organizer == record->name) co_return {};
   co_return rejected_as(Rejection::seller_not_approved,
-                        "The organizer must be your approved name: " + (*record)->name);
+                        "The organizer must be your approved name: " + record->name);
 }
 
 Task<std::string> name_of_seller(Invocation call, UserId seller) {
   const auto record = co_await membership::record_of(call, std::move(seller));
-  if (!record) co_return tl::unexpected{record.error()};
-  co_return *record ? (*record)->name : std::string{};
+  co_return record ? record->name : std::string{};
 }
 
 Task<SellerStatus> status_of_seller(Invocation call, UserId seller) {
@@ -123,10 +118,9 @@ Task<SellerStatus> status_of_seller(Invocation call, UserId seller) {
     return is_closed ? SellerStatus::closed : SellerStatus::active;
   };
   const auto record = co_await membership::record_of(call, seller);
-  if (!record) co_return tl::unexpected{record.error()};
-  if (*record && !(*record)->is_personal)
-    co_return status((*record)->is_blocked(), (*record)->standing.is_dissolved);
-  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, seller);
+  if (record && !record->is_personal)
+    co_return status(record->is_blocked(), record->standing.is_dissolved);
+  const auto account = co_await attempt(call.market.accounts.account_of(seller));
   if (account) co_return status(account->state.blocked, account->state.closed);
   if (is(account.error(), Rejection::not_found)) co_return SellerStatus::active;
   co_return tl::unexpected{account.error()};

@@ -4,7 +4,6 @@
 
 #include <string>
 #include <string_view>
-#include <variant>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
@@ -29,7 +28,7 @@ Task<Principal> holder_of_api_key(Invocation call, std::string token);
 
 // With ShopRules::sellers_need_approval, rejected as seller_not_approved unless the operator has
 // approved the seller, and `organizer` is empty or the approved name.
-Task<std::monostate> require_approval(Invocation call, UserId seller, std::string organizer);
+Task<> require_approval(Invocation call, UserId seller, std::string organizer);
 // Empty if the seller has no name.
 Task<std::string> name_of_seller(Invocation call, UserId seller);
 

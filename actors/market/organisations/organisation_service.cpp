@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -44,26 +45,27 @@ OrganisationService::OrganisationService(RemoteQueries& queries) : queries_(quer
   define_list<organisation_query::Organisations>(queries, queries.runtime());
 }
 
-void OrganisationService::ask(UserId seller, Organisation::Command command, AskOptions options,
-                              Callback<Seen<Organisation>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
+Task<Seen<Organisation>> OrganisationService::ask(UserId seller, Organisation::Command command,
+                                                  AskOptions options) const {
+  if (!all_nodes_read_release_0_4()) return answered<Seen<Organisation>>(awaits_upgrade());
   const auto id = organisation_query::id_of(seller);
-  if (!id) return done(rejected_as(Rejection::not_found));
-  queries_.door().ask<Organisation>(*id, std::move(command), options, std::move(done));
+  if (!id) return answered<Seen<Organisation>>(rejected_as(Rejection::not_found));
+  return ask_aggregate<Organisation>(queries_.door(), *id, std::move(command), options);
 }
 
-void OrganisationService::get(UserId seller, TimeMs deadline,
-                              Callback<Seen<Organisation>> done) const {
+Task<Seen<Organisation>> OrganisationService::get(UserId seller, TimeMs deadline) const {
   const auto id = organisation_query::id_of(seller);
-  if (!id || !all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
-  queries_.door().get<Organisation>(*id, deadline, std::move(done));
+  if (!id || !all_nodes_read_release_0_4())
+    return answered<Seen<Organisation>>(rejected_as(Rejection::not_found));
+  return read_aggregate<Organisation>(queries_.door(), *id, deadline);
 }
 
-void OrganisationService::list(std::optional<UserId> member, PageRequest page,
-                               Callback<Page<OrganisationRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<OrganisationRow>{});
-  run_list(queries_, queries_.runtime(),
-           organisation_query::Organisations{std::move(member), std::move(page)}, std::move(done));
+Task<Page<OrganisationRow>> OrganisationService::list(std::optional<UserId> member,
+                                                      PageRequest page) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Page<OrganisationRow>>(Page<OrganisationRow>{});
+  return read_list(queries_, queries_.runtime(),
+                   organisation_query::Organisations{std::move(member), std::move(page)});
 }
 
 }  // namespace usher

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/organisation.hpp"
 
 namespace usher {
@@ -17,12 +17,11 @@ class OrganisationService {
   explicit OrganisationService(RemoteQueries& queries);
 
   // A seller without a record is rejected as not_found.
-  void ask(UserId seller, Organisation::Command command, AskOptions options,
-           Callback<Seen<Organisation>> done) const;
-  void get(UserId seller, TimeMs deadline, Callback<Seen<Organisation>> done) const;
+  Task<Seen<Organisation>> ask(UserId seller, Organisation::Command command,
+                               AskOptions options) const;
+  Task<Seen<Organisation>> get(UserId seller, TimeMs deadline) const;
   // Those of one member, or else all that are not dissolved. Newest first.
-  void list(std::optional<UserId> member, PageRequest page,
-            Callback<Page<OrganisationRow>> done) const;
+  Task<Page<OrganisationRow>> list(std::optional<UserId> member, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

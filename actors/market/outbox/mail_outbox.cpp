@@ -3,6 +3,7 @@
 #include <map>
 #include <numeric>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -110,61 +111,48 @@ MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
                outbox_query::TicketMail, outbox_query::OrderMail>(queries, queries.runtime());
 }
 
-void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
-                     Callback<Seen<Mail>> done) const {
+Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions options) const {
   // A shop without mail keeps none, so the answer has no state.
   if (std::holds_alternative<Mail::Queue>(command) && !queries_.runtime().options.attaches)
-    return done(Seen<Mail>{});
+    return answered<Seen<Mail>>(Seen<Mail>{});
   // Until all nodes can list a failure, it is only logged.
   if (auto* finish = std::get_if<Mail::Finish>(&command); finish && !all_nodes_read_release_0_4())
     finish->error.reset();
-  if (!all_nodes_read_customer_records() || !all_nodes_read(command)) return done(awaits_upgrade());
-  queries_.door().ask<Mail>(id, std::move(command), options, std::move(done));
+  if (!all_nodes_read_customer_records() || !all_nodes_read(command))
+    return answered<Seen<Mail>>(awaits_upgrade());
+  return ask_aggregate<Mail>(queries_.door(), id, std::move(command), options);
 }
 
-void MailOutbox::next(std::size_t limit, Callback<Page<MailRow>> done) const {
-  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-  auto read_others = [&queries = queries_, limit,
-                      done = std::move(done)](Answered<Page<MailRow>> urgent) {
-    if (!urgent) return done(std::move(urgent));
-    auto join = [first = std::move(urgent->rows), done](Answered<Page<MailRow>> page) {
-      if (page) page->rows.insert(page->rows.begin(), first.begin(), first.end());
-      done(std::move(page));
-    };
-    run_list(queries, queries.runtime(), outbox_query::OutboxLane{false, limit}, std::move(join));
-  };
-  run_list(queries_, queries_.runtime(), outbox_query::OutboxLane{true, limit},
-           std::move(read_others));
+Task<Page<MailRow>> MailOutbox::next(std::size_t limit) const {
+  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
+  const Runtime& runtime = queries_.runtime();
+  const auto urgent = co_await read_list(queries_, runtime, outbox_query::OutboxLane{true, limit});
+  auto page = co_await read_list(queries_, runtime, outbox_query::OutboxLane{false, limit});
+  page.rows.insert(page.rows.begin(), urgent.rows.begin(), urgent.rows.end());
+  co_return page;
 }
 
-void MailOutbox::failed(PageRequest page, Callback<Page<MailRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
-  run_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)},
-           std::move(done));
+Task<Page<MailRow>> MailOutbox::failed(PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<MailRow>>(Page<MailRow>{});
+  return read_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)});
 }
 
-void MailOutbox::mail_of(OrderId order, PageRequest page, Callback<Page<MailRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
-  run_list(queries_, queries_.runtime(), outbox_query::OrderMail{order, std::move(page)},
-           std::move(done));
+Task<Page<MailRow>> MailOutbox::mail_of(OrderId order, PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<MailRow>>(Page<MailRow>{});
+  return read_list(queries_, queries_.runtime(), outbox_query::OrderMail{order, std::move(page)});
 }
 
-void MailOutbox::has_tickets_for(UserId user, Callback<bool> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  auto any = [done = std::move(done)](const Answered<Page<MailRow>>& page) {
-    if (!page) return done(tl::unexpected(page.error()));
-    done(!page->rows.empty());
-  };
-  run_list(queries_, queries_.runtime(), outbox_query::TicketMail{std::move(user)}, std::move(any));
+Task<bool> MailOutbox::has_tickets_for(UserId user) const {
+  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+  const outbox_query::TicketMail query{std::move(user)};
+  const auto page = co_await read_list(queries_, queries_.runtime(), query);
+  co_return !page.rows.empty();
 }
 
-void MailOutbox::size(Callback<std::uint64_t> done) const {
-  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-  auto sum = [done = std::move(done)](const Answered<Page<std::uint64_t>>& sizes) {
-    if (!sizes) return done(tl::unexpected(sizes.error()));
-    done(std::accumulate(sizes->rows.begin(), sizes->rows.end(), std::uint64_t{0}));
-  };
-  run_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{}, std::move(sum));
+Task<std::uint64_t> MailOutbox::size() const {
+  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
+  const auto sizes = co_await read_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{});
+  co_return std::accumulate(sizes.rows.begin(), sizes.rows.end(), std::uint64_t{0});
 }
 
 }  // namespace usher

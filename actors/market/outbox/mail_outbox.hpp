@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
 
 namespace usher {
@@ -19,16 +19,16 @@ class MailOutbox {
 
   explicit MailOutbox(RemoteQueries& queries);
 
-  void ask(MailId id, Mail::Command command, AskOptions options, Callback<Seen<Mail>> done) const;
+  Task<Seen<Mail>> ask(MailId id, Mail::Command command, AskOptions options) const;
   // Up to `limit` urgent mails and then up to `limit` others, each by due time.
-  void next(std::size_t limit, Callback<Page<MailRow>> done) const;
+  Task<Page<MailRow>> next(std::size_t limit) const;
   // What was refused or has expired, newest first. Empty below cluster version 13.
-  void failed(PageRequest page, Callback<Page<MailRow>> done) const;
+  Task<Page<MailRow>> failed(PageRequest page) const;
   // Also what was sent, newest first. Releases up to 0.3.0 listed no mail under its order.
-  void mail_of(OrderId order, PageRequest page, Callback<Page<MailRow>> done) const;
+  Task<Page<MailRow>> mail_of(OrderId order, PageRequest page) const;
   // Whether a waiting mail delivers tickets to the user. It reads the whole outbox of every shard.
-  void has_tickets_for(UserId user, Callback<bool> done) const;
-  void size(Callback<std::uint64_t> done) const;
+  Task<bool> has_tickets_for(UserId user) const;
+  Task<std::uint64_t> size() const;
 
  private:
   RemoteQueries& queries_;

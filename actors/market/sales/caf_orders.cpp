@@ -1,6 +1,7 @@
 #include "actors/market/sales/caf_orders.hpp"
 
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
@@ -119,108 +120,91 @@ Callback<Seen<Order>> CafOrders::with_ticket(OrderId id, TimeMs deadline,
   };
 }
 
-void CafOrders::ask(OrderId id, Order::Command command, AskOptions options,
-                    Callback<Seen<Order>> done) {
-  ask_until(id, std::move(command), std::nullopt, options, std::move(done));
+Task<Seen<Order>> CafOrders::ask(OrderId id, Order::Command command, AskOptions options) {
+  return ask_until(id, std::move(command), std::nullopt, options);
 }
-void CafOrders::ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
-                          AskOptions options, Callback<Seen<Order>> done) {
-  if (!all_nodes_read(command)) return done(awaits_upgrade());
-  auto when_both = with_ticket(id, options.deadline, std::move(done));
+Task<Seen<Order>> CafOrders::ask_until(OrderId id, Order::Command command,
+                                       std::optional<PaymentId> awaited, AskOptions options) {
+  if (!all_nodes_read(command)) return answered<Seen<Order>>(awaits_upgrade());
   const auto until = awaited ? std::optional{PaymentSettled{*awaited}} : std::nullopt;
-  door_.ask<Order>(id, std::move(command), options, until,
-                   reservations_.noting_the_end(id, std::move(when_both)));
-}
-
-void CafOrders::pay(OrderId id, Order::StartPayment start, AskOptions options,
-                    Callback<Seen<Order>> done) {
-  auto then = [this, id, options, deadline = KeptDeadline{options.deadline, now()},
-               done = std::move(done)](Answered<Order::StartPayment> complete) mutable {
-    if (!complete) return done(tl::unexpected(std::move(complete.error())));
-    options.deadline = deadline.seen_at(now());
-    start_payment(id, *std::move(complete), options, std::move(done));
-  };
-  payments_.add_terms(id, std::move(start), options.deadline, std::move(then));
+  return from_callback<Seen<Order>>(
+      [this, id, command = std::move(command), options, until](Callback<Seen<Order>> done) mutable {
+        auto when_both = with_ticket(id, options.deadline, std::move(done));
+        door_.ask<Order>(id, std::move(command), options, until,
+                         reservations_.noting_the_end(id, std::move(when_both)));
+      });
 }
 
 // Who waits has a place among the requests in flight all the time, and the gateway may be slow for
 // thousands. So only some wait: the others' payments go their way as well, and are looked at again.
-void CafOrders::start_payment(OrderId id, Order::StartPayment start, AskOptions options,
-                              Callback<Seen<Order>> done) {
+Task<Seen<Order>> CafOrders::pay(OrderId id, Order::StartPayment start, AskOptions options) {
+  const KeptDeadline deadline{options.deadline, now()};
   const PaymentId payment = start.payment;
-  const bool waits = awaited_->fetch_add(1) < options_.payments_awaited_max;
-  if (!waits) awaited_->fetch_sub(1);
-  auto judge = [payment, waits, awaited = awaited_,
-                done = std::move(done)](Answered<Seen<Order>> answer) {
-    if (waits) awaited->fetch_sub(1);
-    if (!answer) return done(std::move(answer));
-    if (!PaymentSettled{payment}.holds(*answer)) return done(tl::unexpected(not_awaited()));
-    const auto* found = answer->state->find_payment(payment);
-    if (found->status == Order::PaymentStatus::captured || found->is_challenged())
-      return done(std::move(answer));
-    Refusal refusal{Rejection::payment_declined, answer->version, {}};
-    explain_decline(refusal, *found);
-    done(tl::unexpected(std::move(refusal)));
-  };
-  ask_until(id, std::move(start), waits ? std::optional{payment} : std::nullopt, options,
-            std::move(judge));
+  auto complete = co_await payments_.add_terms(id, std::move(start), options.deadline);
+  options.deadline = deadline.seen_at(now());
+
+  const auto waiting = awaited_;
+  const bool waits = waiting->fetch_add(1) < options_.payments_awaited_max;
+  if (!waits) waiting->fetch_sub(1);
+  const auto awaited = waits ? std::optional{payment} : std::nullopt;
+  auto answer = co_await attempt(ask_until(id, std::move(complete), awaited, options));
+  if (waits) waiting->fetch_sub(1);
+
+  if (!answer) co_return answer;
+  if (!PaymentSettled{payment}.holds(*answer)) co_return tl::unexpected(not_awaited());
+  const auto* found = answer->state->find_payment(payment);
+  if (found->status == Order::PaymentStatus::captured || found->is_challenged()) co_return answer;
+  Refusal refusal{Rejection::payment_declined, answer->version, {}};
+  explain_decline(refusal, *found);
+  co_return tl::unexpected(std::move(refusal));
 }
 
-void CafOrders::get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) {
-  door_.get<Order>(id, deadline, with_ticket(id, deadline, std::move(done)));
+Task<Seen<Order>> CafOrders::get(OrderId id, TimeMs deadline) {
+  return from_callback<Seen<Order>>([this, id, deadline](Callback<Seen<Order>> done) {
+    door_.get<Order>(id, deadline, with_ticket(id, deadline, std::move(done)));
+  });
 }
 
-void CafOrders::when_told(const std::vector<OrderRow>& orders, std::function<void()> then) const {
-  const auto left = std::make_shared<std::atomic<std::size_t>>(orders.size());
-  const Callback<Seen<Order>> told = [left, then = std::move(then)](const Answered<Seen<Order>>&) {
-    if (left->fetch_sub(1) == 1) then();
-  };
-  for (const OrderRow& row : orders)
-    with_ticket(row.id, now() + tell_ms_max,
-                told)(Seen<Order>{row.version, std::make_shared<const Order::State>(row.state)});
+Task<std::size_t> CafOrders::tell_tickets(const std::vector<OrderRow>& orders) const {
+  std::vector<Task<Seen<Order>>> telling;
+  telling.reserve(orders.size());
+  for (const OrderRow& row : orders) {
+    const Seen<Order> order{row.version, std::make_shared<const Order::State>(row.state)};
+    telling.push_back(
+        from_callback<Seen<Order>>([this, id = row.id, order](Callback<Seen<Order>> done) {
+          with_ticket(id, now() + tell_ms_max, std::move(done))(order);
+        }));
+  }
+  return all_of(std::move(telling));
 }
 
 // Whoever reads here that an order has ended is behind its ticket's release, too.
-void CafOrders::orders_of(UserId buyer, PageRequest page, Callback<Page<OrderRow>> done) {
-  list_orders(std::move(buyer), std::move(page), tell_times_max, std::move(done));
-}
-void CafOrders::list_orders(UserId buyer, PageRequest page, int times,
-                            Callback<Page<OrderRow>> done) {
-  auto then = [this, buyer, page, times,
-               done = std::move(done)](Answered<Page<TicketChecked<OrderRow>>> checked) {
-    if (!checked) return done(tl::unexpected(std::move(checked.error())));
+Task<Page<OrderRow>> CafOrders::orders_of(UserId buyer, PageRequest page) {
+  for (int times = 0;; ++times) {
+    order_query::OrdersOf query{buyer, page, now() - told_within_ms};
+    auto checked = co_await read_list(queries_, readers_, std::move(query));
     std::vector<OrderRow> untold;
-    for (const auto& each : checked->rows)
+    for (const auto& each : checked.rows)
       if (each.is_ticket_behind) untold.push_back(each.row);
-    if (untold.empty() || times == 0) return done(without_checks(*std::move(checked)));
-    when_told(untold, [=, this] { list_orders(buyer, page, times - 1, done); });
-  };
-  run_list(queries_, readers_,
-           order_query::OrdersOf{std::move(buyer), std::move(page), now() - told_within_ms},
-           std::move(then));
+    if (untold.empty() || times == tell_times_max) co_return without_checks(std::move(checked));
+    co_await attempt(tell_tickets(untold));
+  }
 }
 
-void CafOrders::unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) {
-  run_list(queries_, readers_, order_query::UnsettledOrders{std::move(page), now()},
-           std::move(done));
+Task<Page<UnsettledRow>> CafOrders::unsettled(PageRequest page) {
+  return read_list(queries_, readers_, order_query::UnsettledOrders{std::move(page), now()});
 }
-void CafOrders::history(OrderId id, Piece piece, Callback<std::vector<HistoryEntry<Order>>> done) {
-  read_history(id, std::move(piece), tell_times_max, std::move(done));
-}
-void CafOrders::read_history(OrderId id, Piece piece, int times,
-                             Callback<std::vector<HistoryEntry<Order>>> done) {
-  using Checked = Page<TicketChecked<HistoryEntry<Order>>>;
-  auto then = [this, id, piece, times, done = std::move(done)](Answered<Checked> checked) {
-    if (!checked) return done(tl::unexpected(std::move(checked.error())));
-    if (checked->rows.empty() || !checked->rows.back().is_ticket_behind || times == 0)
-      return done(without_checks(*std::move(checked)).rows);
-    const auto& last = checked->rows.back().row;
-    when_told({{id, last.version, last.state}},
-              [=, this] { read_history(id, piece, times - 1, done); });
-  };
-  run_list(queries_, readers_,
-           order_query::OrderHistory{id, std::move(piece), now() - told_within_ms},
-           std::move(then));
+
+Task<std::vector<HistoryEntry<Order>>> CafOrders::history(OrderId id, Piece piece) {
+  for (int times = 0;; ++times) {
+    order_query::OrderHistory query{id, piece, now() - told_within_ms};
+    auto checked = co_await read_list(queries_, readers_, std::move(query));
+    if (checked.rows.empty() || !checked.rows.back().is_ticket_behind || times == tell_times_max)
+      co_return without_checks(std::move(checked)).rows;
+    const auto& last = checked.rows.back().row;
+    const std::vector<OrderRow> untold{{id, last.version, last.state}};
+    co_await attempt(tell_tickets(untold));
+  }
 }
 
 }  // namespace usher

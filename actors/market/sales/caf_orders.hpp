@@ -4,6 +4,7 @@
 #include <atomic>
 #include <memory>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/listings/limited_reservations.hpp"
 #include "actors/market/sales/caf_payments.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -18,28 +19,20 @@ class CafOrders final : public OrderService {
 
   [[nodiscard]] PaymentService& payments() { return payments_; }
 
-  void ask(OrderId id, Order::Command command, AskOptions options,
-           Callback<Seen<Order>> done) override;
+  Task<Seen<Order>> ask(OrderId id, Order::Command command, AskOptions options) override;
   // As ask(); an accepted command is answered when PaymentSettled holds for `awaited`.
-  void ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
-                 AskOptions options, Callback<Seen<Order>> done);
-  void pay(OrderId id, Order::StartPayment start, AskOptions options,
-           Callback<Seen<Order>> done) override;
-  void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override;
-  void orders_of(UserId buyer, PageRequest page, Callback<Page<OrderRow>> done) override;
-  void unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) override;
-  void history(OrderId id, Piece piece, Callback<std::vector<HistoryEntry<Order>>> done) override;
+  Task<Seen<Order>> ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
+                              AskOptions options);
+  Task<Seen<Order>> pay(OrderId id, Order::StartPayment start, AskOptions options) override;
+  Task<Seen<Order>> get(OrderId id, TimeMs deadline) override;
+  Task<Page<OrderRow>> orders_of(UserId buyer, PageRequest page) override;
+  Task<Page<UnsettledRow>> unsettled(PageRequest page) override;
+  Task<std::vector<HistoryEntry<Order>>> history(OrderId id, Piece piece) override;
 
  private:
   [[nodiscard]] TimeMs now() const { return door_.runtime().clock.now_ms(); }
-  void start_payment(OrderId id, Order::StartPayment start, AskOptions options,
-                     Callback<Seen<Order>> done);
-  // `then`: when their tickets have heard that these have ended.
-  void when_told(const std::vector<OrderRow>& orders, std::function<void()> then) const;
-  // `times`: how often it may still wait for that, and read again.
-  void list_orders(UserId buyer, PageRequest page, int times, Callback<Page<OrderRow>> done);
-  void read_history(OrderId id, Piece piece, int times,
-                    Callback<std::vector<HistoryEntry<Order>>> done);
+  // Answers when their tickets have heard that these orders have ended, or have failed to.
+  Task<std::size_t> tell_tickets(const std::vector<OrderRow>& orders) const;
   [[nodiscard]] Callback<Seen<Order>> with_ticket(OrderId id, TimeMs deadline,
                                                   Callback<Seen<Order>> done) const;
 
@@ -49,7 +42,7 @@ class CafOrders final : public OrderService {
   LimitedReservations& reservations_;
   const MarketOptions& options_;
   CafPayments payments_;
-  // Calls of pay() that wait for an outcome. Their callbacks may outlive this object.
+  // Calls of pay() that wait for an outcome. Their tasks may outlive this object.
   const std::shared_ptr<std::atomic<std::size_t>> awaited_ =
       std::make_shared<std::atomic<std::size_t>>(0);
 };

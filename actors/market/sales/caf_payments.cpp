@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -39,109 +40,98 @@ std::optional<GatewayEndpoint> read_for(const Order::Payment& payment, SyncTopic
   return GatewayEndpoint::charges;
 }
 
-Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount> done) {
-  return [mode, done = std::move(done)](const Answered<Seen<Seller>>& seller) {
-    if (!seller) return done(tl::unexpected(seller.error()));
-    const PayoutAccount* account = seller->state->account_in(mode);
-    if (!account) return done(rejected_as(Rejection::not_found));
-    done(*account);
-  };
+Task<PayoutAccount> pick_account(PaymentMode mode, Task<Seen<Seller>> reading) {
+  const auto seller = co_await std::move(reading);
+  const PayoutAccount* account = seller.state->account_in(mode);
+  if (!account) co_return rejected_as(Rejection::not_found);
+  co_return *account;
 }
 
 // A reservation keeps the shop's own refunds away, but not a dispute, a refund at the gateway, or
 // what a restored shop learns when it is reconciled.
-Task<std::monostate> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
-  if (!purchase.state->resale) co_return std::monostate{};
+Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
+  if (!purchase.state->resale) co_return {};
   const KeptDeadline kept{deadline, market.now()};
   const Invocation call{market, {}, deadline - market.now()};
-  const auto reconciled = co_await require_reconciled(call);
+  const auto reconciled = co_await attempt(require_reconciled(call));
   if (!reconciled && is(reconciled.error(), Rejection::awaits_reconciliation))
     co_return rejected_as(
         Rejection::awaits_reconciliation,
         "Resales are paused after a technical fault. Nothing was charged. Please try again later");
   if (!reconciled) co_return reconciled;
   const TicketId id = purchase.state->ticket.id;
-  const auto ticket =
-      co_await task_of(market.tickets, &TicketService::get, id, kept.seen_at(market.now()));
-  if (!ticket) co_return tl::unexpected{ticket.error()};
-  if (!ticket->state->resale) co_return std::monostate{};
+  const auto ticket = co_await market.tickets.get(id, kept.seen_at(market.now()));
+  if (!ticket.state->resale) co_return {};
   const auto earlier =
-      co_await task_of(market.orders, &OrderService::get, ticket->state->resale->sale.order,
-                       kept.seen_at(market.now()));
-  if (!earlier) co_return tl::unexpected{earlier.error()};
-  if (restriction_of(*earlier->state, id))
+      co_await market.orders.get(ticket.state->resale->sale.order, kept.seen_at(market.now()));
+  if (restriction_of(*earlier.state, id))
     co_return rejected_as(Rejection::ticket_withdrawn,
                           "This ticket cannot be resold at present. Nothing was charged");
-  co_return std::monostate{};
+  co_return {};
 }
 
 Task<Order::StartPayment> if_offer_stands(Market& market, OrderId id, Order::StartPayment start,
                                           TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
-  const auto order = co_await task_of(market.orders, &OrderService::get, id, deadline);
-  if (!order) co_return tl::unexpected{order.error()};
-  const Order::State& state = *order->state;
+  const auto order = co_await market.orders.get(id, deadline);
+  const Order::State& state = *order.state;
   if (!state.resale || state.find_payment(start.payment)) co_return start;
   if (const auto decided = Order::decide(&state, start, market.now()); !decided)
     co_return rejected_as(decided.error());
-  const auto checked = co_await require_standing_offer(market, *order, kept.seen_at(market.now()));
-  if (!checked) co_return tl::unexpected{checked.error()};
+  co_await require_standing_offer(market, order, kept.seen_at(market.now()));
   co_return start;
 }
 
 }  // namespace
 
-void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
-                            Callback<Order::StartPayment> done) {
+Task<Order::StartPayment> CafPayments::add_terms(OrderId order, Order::StartPayment start,
+                                                 TimeMs deadline) {
   const PaymentMode mode = parts_.gateway.mode();
   const bool uses_intent = parts_.gateway.uses_intent(start.token);
   const bool pays_seller = options_.payouts && (uses_intent || mode == PaymentMode::sandbox);
   if (is_confirmation_token(start.token) && !all_nodes_read_release_0_4())
-    return done(awaits_upgrade());
+    return answered<Order::StartPayment>(awaits_upgrade());
   if (!all_nodes_read_payment_terms()) {
     // Until then only the charges API is usable, which takes no payment method and pays no seller.
     if (pays_seller || (uses_intent && start.token.starts_with("pm_")))
-      return done(failed_with(Failure::unavailable));
-    return done(std::move(start));
+      return answered<Order::StartPayment>(failed_with(Failure::unavailable));
+    return answered<Order::StartPayment>(std::move(start));
   }
   // Before the ledger, a plain sandbox charge is recognised by its id. That fails if the operator
   // settles it under another one.
   if (uses_intent || pays_seller || mode != PaymentMode::sandbox || all_nodes_read_release_0_4())
     start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
   if (all_nodes_read_release_0_4()) start.books = Books{};
-  if (pays_seller) return add_payout_terms(order, std::move(start), deadline)(std::move(done));
-  if (mode == PaymentMode::sandbox) return done(std::move(start));  // no money is at stake
-  if_offer_stands(market_, order, std::move(start), deadline)(std::move(done));
+  if (pays_seller) return add_payout_terms(order, std::move(start), deadline);
+  if (mode == PaymentMode::sandbox)
+    return answered<Order::StartPayment>(std::move(start));  // no money is at stake
+  return if_offer_stands(market_, order, std::move(start), deadline);
 }
 
 Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::StartPayment start,
                                                         TimeMs deadline) {
   const KeptDeadline kept{deadline, market_.now()};
   const auto sale = co_await read_sale(market_, order, deadline);
-  if (!sale) co_return tl::unexpected{sale.error()};
-  const Order::State& state = *sale->order.state;
+  const Order::State& state = *sale.order.state;
   if (state.find_payment(start.payment)) co_return start;  // a repeat keeps its first terms
   if (state.is_free()) co_return start;
   // The order's own reasons come first, so that a stranger learns nothing about the seller.
   if (const auto decided = Order::decide(&state, start, market_.now()); !decided)
     co_return rejected_as(decided.error());
-  const auto account = co_await task_of(*this, &CafPayments::payout_account, sale->seller,
-                                        kept.seen_at(market_.now()));
+  const auto account = co_await attempt(payout_account(sale.seller, kept.seen_at(market_.now())));
   const bool is_held = start.books && options_.holds_payouts;
   const bool has_failed = !account && std::holds_alternative<Failure>(account.error().why);
   // The shop keeps held proceeds until it can pay them out, so the sale can do without the account.
   const bool is_excused =
-      is_held && queries_.runtime().is_slot_down(slot_of(Seller::Key{sale->seller.text}));
+      is_held && queries_.runtime().is_slot_down(slot_of(Seller::Key{sale.seller.text}));
   if (has_failed && !is_excused) co_return tl::unexpected{account.error()};
   if (!has_failed && (!account || !account->ready))
     co_return rejected_as(Rejection::seller_not_ready);
-  const auto checked =
-      co_await require_standing_offer(market_, sale->order, kept.seen_at(market_.now()));
-  if (!checked) co_return tl::unexpected{checked.error()};
+  co_await require_standing_offer(market_, sale.order, kept.seen_at(market_.now()));
 
   start.terms.fee =
       platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
-  if (start.books) start.books->payee = sale->seller;
+  if (start.books) start.books->payee = sale.seller;
   if (!is_held) {
     start.terms.destination = account->id;
     co_return start;
@@ -150,29 +140,24 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   if (state.show) {
     const Invocation call{market_, {}, kept.seen_at(market_.now()) - market_.now()};
     const std::vector<ShowId> wanted(1, state.show->id);
-    const auto shows = co_await occasions_of(call, wanted);
+    const auto shows = co_await attempt(occasions_of(call, wanted));
     // Without the show the release comes up early, and the allocator then postpones it.
     if (shows && !shows->empty()) hold.show_ends_at = shows->begin()->second.end();
   }
   co_return start;
 }
 
-void CafPayments::await_gateway(OrderId order, Order::Command command, PaymentId awaited,
-                                Seen<Order> recorded, TimeMs deadline, Callback<Seen<Order>> done) {
-  orders_.ask_until(
-      order, std::move(command), awaited, {deadline, std::nullopt},
-      [recorded = std::move(recorded), done = std::move(done)](
-          const Answered<Seen<Order>>& settled) { done(settled.value_or(recorded)); });
+Task<Seen<Order>> CafPayments::await_gateway(OrderId order, Order::Command command,
+                                             PaymentId awaited, Seen<Order> recorded,
+                                             TimeMs deadline) {
+  const AskOptions options{deadline, std::nullopt};
+  const auto settled =
+      co_await attempt(orders_.ask_until(order, std::move(command), awaited, options));
+  co_return settled.value_or(recorded);
 }
 
-void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
-                         Callback<Seen<Order>> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-  request_refund(order, std::move(request), deadline)(std::move(done));
-}
-
-Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest request,
-                                              TimeMs deadline) {
+Task<Seen<Order>> CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline) {
+  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   const KeptDeadline kept{deadline, market_.now()};
   Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
   if (request.by_holder) command.by_holder = true;
@@ -180,72 +165,57 @@ Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest reque
   command.void_reason = request.void_reason;
   if (request.only_relists) command.only_relists = true;
   const auto sale = co_await read_sale(market_, order, deadline);
-  if (!sale) co_return tl::unexpected{sale.error()};
   if (!request.by_holder &&
-      !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
+      !sale.is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
     co_return rejected_as(Rejection::not_owner);
-  if (sale->order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
-  if (sale->order.state->counter()) command.member = request.member;
+  if (sale.order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
+  if (sale.order.state->counter()) command.member = request.member;
 
   const bool is_cleared = all_nodes_read_release_0_4();
-  if (!is_cleared) {
-    const auto ended = co_await end_resale_offers(market_, order, sale->order, command,
-                                                  kept.seen_at(market_.now()));
-    if (!ended) co_return tl::unexpected{ended.error()};
-  }
+  if (!is_cleared)
+    co_await end_resale_offers(market_, order, sale.order, command, kept.seen_at(market_.now()));
   const TimeMs next = kept.seen_at(market_.now());
-  auto recording = is_cleared
-                       ? clear_order(market_, sale->order.state->clearer(), order, next, command)
-                       : task_of(orders_, &CafOrders::ask, order, Order::Command{command},
-                                 AskOptions{next, std::nullopt});
-  const auto recorded = co_await recording;
-  if (!recorded) co_return recorded;
+  auto recording =
+      is_cleared ? clear_order(market_, sale.order.state->clearer(), order, next, command)
+                 : orders_.ask(order, Order::Command{command}, AskOptions{next, std::nullopt});
+  const auto recorded = co_await std::move(recording);
   // The order has the refund, so the repeat changes nothing. It only waits.
-  const Order::Payment* payment = recorded->state->captured_payment();
-  auto waiting =
-      payment && payment->find_refund(request.id)
-          ? task_of(*this, &CafPayments::await_gateway, order, Order::Command{command},
-                    PaymentId{request.id.bytes()}, *recorded, kept.seen_at(market_.now()))
-          : task_of(orders_, &CafOrders::get, order, kept.seen_at(market_.now()));
-  co_return co_await waiting;
+  const Order::Payment* payment = recorded.state->captured_payment();
+  if (!payment || !payment->find_refund(request.id))
+    co_return co_await orders_.get(order, kept.seen_at(market_.now()));
+  const PaymentId awaited{request.id.bytes()};
+  co_return co_await await_gateway(order, command, awaited, recorded, kept.seen_at(market_.now()));
 }
 
-void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
-                       Callback<Seen<Order>> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-  const KeptDeadline kept{deadline, market_.now()};
-  orders_.get(payment.order, deadline, [=, this](const Answered<Seen<Order>>& seen) {
-    if (!seen) return done(seen);
-    const Order::Payment* found = seen->state->find_payment(payment.payment);
-    if (!found) return done(rejected_as(Rejection::not_found));
+Task<Seen<Order>> CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) {
+  for (;;) {
+    if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
+    const KeptDeadline kept{deadline, market_.now()};
+    const auto seen = co_await orders_.get(payment.order, deadline);
+    const Order::Payment* found = seen.state->find_payment(payment.payment);
+    if (!found) co_return rejected_as(Rejection::not_found);
     const auto endpoint = read_for(*found, topic);
-    if (!endpoint || seen->state->is_free() || found->counter()) return done(seen);
+    if (!endpoint || seen.state->is_free() || found->counter()) co_return seen;
     // The books decide what a refund or a dispute means, and name the payee who is told.
     const bool lacks_books =
         !found->books ||
-        (topic == SyncTopic::disputes && found->books->payee.text.empty() && !seen->state->is_lost);
-    if (found->has_charge() && lacks_books && all_nodes_read_release_0_4())
-      return clear_order(market_, seen->state->clearer(), payment.order,
-                         deadline)([=, this](const Answered<Seen<Order>>& opened) {
-        if (!opened) return done(opened);
-        sync(payment, topic, kept.seen_at(market_.now()), done);
-      });
-    Order::GatewayCall call = gateway_call(*endpoint, *seen->state, *found);
-    call.order = payment.order;
-    // News of a refund or a dispute can overtake the news of the payment itself.
-    const bool is_first_step = topic != SyncTopic::payment && !found->has_charge();
-    call_and_record(
-        std::move(call), kept.seen_at(market_.now()),
-        [=, this](const Answered<Seen<Order>>& after) {
-          if (after && is_first_step && after->state->find_payment(payment.payment)->has_charge())
-            return sync(payment, topic, kept.seen_at(market_.now()), done);
-          done(after);
-        });
-  });
+        (topic == SyncTopic::disputes && found->books->payee.text.empty() && !seen.state->is_lost);
+    if (found->has_charge() && lacks_books && all_nodes_read_release_0_4()) {
+      co_await clear_order(market_, seen.state->clearer(), payment.order, deadline, std::nullopt);
+    } else {
+      Order::GatewayCall call = gateway_call(*endpoint, *seen.state, *found);
+      call.order = payment.order;
+      // News of a refund or a dispute can overtake the news of the payment itself.
+      const bool is_first_step = topic != SyncTopic::payment && !found->has_charge();
+      const auto after = co_await call_and_record(std::move(call), kept.seen_at(market_.now()));
+      if (!is_first_step || !after.state->find_payment(payment.payment)->has_charge())
+        co_return after;
+    }
+    deadline = kept.seen_at(market_.now());
+  }
 }
 
-void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
-                                  Callback<Seen<Order>> done) {
+Task<Seen<Order>> CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline) {
   const auto reply = std::make_shared<GatewayReply>();
   auto work = [call, reply, &gateway = parts_.gateway, &gauges = parts_.gauges,
                &log = queries_.runtime().log] {
@@ -253,67 +223,65 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
     return !std::holds_alternative<Throttled>(*reply);
   };
   const KeptDeadline kept{deadline, market_.now()};
-  const OrderId order = call.order;
   const PaymentId payment = call.payment.id;
-  const GatewayEndpoint endpoint = call.endpoint;
-  const auto record = [=, this](const Answered<std::monostate>& ran) {
-    if (!ran) return done(tl::unexpected(ran.error()));
-    if (std::holds_alternative<Anomaly>(*reply))
-      return done(rejected_as(Rejection::payment_mismatch));
-    const auto* report = std::get_if<GatewayReport>(reply.get());
-    if (!report) return done(failed_with(Failure::unavailable));
-    const Order::Observe observe{payment, endpoint, *report};
-    orders_.ask(order, observe, {kept.seen_at(market_.now()), std::nullopt},
-                [=, this](const Answered<Seen<Order>>& seen) {
-                  if (!seen ||
-                      seen->state->find_payment(payment)->intent.phase != Intent::Phase::cancelling)
-                    return done(seen);
-                  await_gateway(order, observe, payment, *seen, kept.seen_at(market_.now()), done);
-                });
+  const auto send = [&](Callback<std::monostate> done) {
+    caf::anon_send(parts_.scheduler,
+                   PacedWork{call.endpoint, std::move(work), deadline - market_.now(),
+                             exactly_once<std::monostate>(queries_.runtime(), std::move(done)),
+                             current_trace(), reply, payment});
   };
-  caf::anon_send(parts_.scheduler,
-                 PacedWork{endpoint, std::move(work), deadline - market_.now(),
-                           exactly_once<std::monostate>(queries_.runtime(), record),
-                           current_trace(), reply, payment});
+  co_await from_callback<std::monostate>(send);
+  if (std::holds_alternative<Anomaly>(*reply)) co_return rejected_as(Rejection::payment_mismatch);
+  const auto* report = std::get_if<GatewayReport>(reply.get());
+  if (!report) co_return failed_with(Failure::unavailable);
+
+  const Order::Command observe = Order::Observe{payment, call.endpoint, *report};
+  const AskOptions options{kept.seen_at(market_.now()), std::nullopt};
+  const auto seen = co_await orders_.ask(call.order, observe, options);
+  if (seen.state->find_payment(payment)->intent.phase != Intent::Phase::cancelling) co_return seen;
+  co_return co_await await_gateway(call.order, observe, payment, seen, kept.seen_at(market_.now()));
 }
 
-void CafPayments::locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) {
-  auto pick = [reference, done = std::move(done)](const Answered<Page<OrderRow>>& found) {
-    done(locate_payment(found, reference));
-  };
-  run_list(queries_, readers_, order_query::OrderByReference{std::move(reference), deadline},
-           std::move(pick));
+Task<PaymentLocation> CafPayments::locate(std::string reference, TimeMs deadline) {
+  const order_query::OrderByReference query{reference, deadline};
+  const auto found = co_await read_list(queries_, readers_, query);
+  co_return locate_payment(found, reference);
 }
 
-void CafPayments::sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) {
-  run_list(queries_, readers_, order_query::SalesOf{std::move(seller), std::move(page)},
-           std::move(done));
+Task<Page<OrderRow>> CafPayments::sales_of(UserId seller, PageRequest page) {
+  return read_list(queries_, readers_, order_query::SalesOf{std::move(seller), std::move(page)});
 }
 
-void CafPayments::all_orders(PageRequest page, Callback<Page<OrderRow>> done) {
-  run_list(queries_, readers_, order_query::AllOrders{std::move(page)}, std::move(done));
+Task<Page<OrderRow>> CafPayments::all_orders(PageRequest page) {
+  return read_list(queries_, readers_, order_query::AllOrders{std::move(page)});
 }
 
-void CafPayments::payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-  queries_.door().get<Seller>({std::move(seller.text)}, deadline,
-                              picking_account(parts_.gateway.mode(), std::move(done)));
+Task<PayoutAccount> CafPayments::payout_account(UserId seller, TimeMs deadline) {
+  if (!all_nodes_read_payment_terms())
+    return answered<PayoutAccount>(failed_with(Failure::unavailable));
+  return pick_account(parts_.gateway.mode(),
+                      read_aggregate<Seller>(queries_.door(), {std::move(seller.text)}, deadline));
 }
 
-void CafPayments::record_payout_account(UserId seller, std::string account, bool ready,
-                                        TimeMs deadline, Callback<PayoutAccount> done) {
-  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+Task<PayoutAccount> CafPayments::record_payout_account(UserId seller, std::string account,
+                                                       bool ready, TimeMs deadline) {
+  if (!all_nodes_read_payment_terms())
+    return answered<PayoutAccount>(failed_with(Failure::unavailable));
   const PaymentMode mode = parts_.gateway.mode();
-  queries_.door().ask<Seller>({std::move(seller.text)},
-                              Seller::RecordAccount{{mode, std::move(account), ready}},
-                              {deadline, std::nullopt}, picking_account(mode, std::move(done)));
+  return pick_account(
+      mode, ask_aggregate<Seller>(queries_.door(), {std::move(seller.text)},
+                                  Seller::RecordAccount{{mode, std::move(account), ready}},
+                                  {deadline, std::nullopt}));
 }
 
-void CafPayments::run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
-                            Callback<std::monostate> done) {
-  caf::anon_send(parts_.scheduler,
-                 PacedWork{endpoint, std::move(work), deadline - market_.now(),
-                           exactly_once<std::monostate>(queries_.runtime(), std::move(done))});
+Task<> CafPayments::run_paced(GatewayEndpoint endpoint, std::function<bool()> work,
+                              TimeMs deadline) {
+  return from_callback<std::monostate>([this, endpoint, work = std::move(work),
+                                        deadline](Callback<std::monostate> done) mutable {
+    caf::anon_send(parts_.scheduler,
+                   PacedWork{endpoint, std::move(work), deadline - market_.now(),
+                             exactly_once<std::monostate>(queries_.runtime(), std::move(done))});
+  });
 }
 
 }  // namespace usher

@@ -33,31 +33,26 @@ class CafPayments final : public PaymentService {
         parts_(std::move(parts)) {}
 
   // Completes the command with the terms that apply now.
-  void add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
-                 Callback<Order::StartPayment> done);
+  Task<Order::StartPayment> add_terms(OrderId order, Order::StartPayment start, TimeMs deadline);
 
-  void refund(OrderId order, RefundRequest request, TimeMs deadline,
-              Callback<Seen<Order>> done) override;
-  void sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
-            Callback<Seen<Order>> done) override;
-  void locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) override;
-  void sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) override;
-  void all_orders(PageRequest page, Callback<Page<OrderRow>> done) override;
-  void payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) override;
-  void record_payout_account(UserId seller, std::string account, bool ready, TimeMs deadline,
-                             Callback<PayoutAccount> done) override;
-  void run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
-                 Callback<std::monostate> done) override;
+  Task<Seen<Order>> refund(OrderId order, RefundRequest request, TimeMs deadline) override;
+  Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) override;
+  Task<PaymentLocation> locate(std::string reference, TimeMs deadline) override;
+  Task<Page<OrderRow>> sales_of(UserId seller, PageRequest page) override;
+  Task<Page<OrderRow>> all_orders(PageRequest page) override;
+  Task<PayoutAccount> payout_account(UserId seller, TimeMs deadline) override;
+  Task<PayoutAccount> record_payout_account(UserId seller, std::string account, bool ready,
+                                            TimeMs deadline) override;
+  Task<> run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline) override;
 
  private:
   Task<Order::StartPayment> add_payout_terms(OrderId order, Order::StartPayment start,
                                              TimeMs deadline);
-  Task<Seen<Order>> request_refund(OrderId order, RefundRequest request, TimeMs deadline);
-  void call_and_record(Order::GatewayCall call, TimeMs deadline, Callback<Seen<Order>> done);
+  Task<Seen<Order>> call_and_record(Order::GatewayCall call, TimeMs deadline);
   // Repeats a command that is durable already, to wait for the gateway's part. If the wait fails,
   // the answer is `recorded`.
-  void await_gateway(OrderId order, Order::Command command, PaymentId awaited, Seen<Order> recorded,
-                     TimeMs deadline, Callback<Seen<Order>> done);
+  Task<Seen<Order>> await_gateway(OrderId order, Order::Command command, PaymentId awaited,
+                                  Seen<Order> recorded, TimeMs deadline);
 
   Market& market_;
   CafOrders& orders_;

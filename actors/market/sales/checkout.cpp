@@ -19,47 +19,35 @@ namespace usher {
 
 namespace {
 
-class Reserving final : public Making<Order, Reservation> {
- public:
-  Reserving(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms, MadeOnce once,
-            Callback<Reservation> done)
-      : Making(market, buyer, std::move(once), std::move(done)),
-        ticket_(ticket),
-        buyer_(std::move(buyer)),
-        hold_ms_(hold_ms) {}
+struct Reserving {
+  using Made = Reservation;
+  Market& market;
+  TicketId ticket;
+  UserId buyer;
+  DurationMs hold_ms = 0;
 
- private:
-  OrderId draw() override { return market_.ids.new_order_id(ticket_.slot()); }
+  const UserId& user() const { return buyer; }
+  OrderId draw() const { return market.ids.new_order_id(ticket.slot()); }
+  Task<Seen<Ticket>> ask(const OrderId& id, AskOptions options) const {
+    return market.tickets.ask(ticket, Ticket::Reserve{id, buyer, hold_ms}, options);
+  }
   // The order is read off the ticket that holds it: the two are one fact. When the ticket has moved
   // on already, the order's own history knows.
-  void ask(const OrderId& id, Callback<std::optional<Reservation>> done) override {
-    auto on_answer = [id, ticket = ticket_, buyer = buyer_,
-                      done = std::move(done)](Answered<Seen<Ticket>> seen) {
-      if (!seen) return done(tl::unexpected(std::move(seen.error())));
-      const auto& hold = seen->state->hold;
-      if (!hold || hold->order != id || hold->sold) return done(std::optional<Reservation>{});
-      const auto& listing = seen->state->listing;
-      Order::Bought bought{ticket, listing.title, listing.price, seen->version - 1};
-      const bool is_allocated = listing.show.has_value();
-      done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline, is_allocated}});
-    };
-    market_.tickets.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, ask_options(),
-                        std::move(on_answer));
+  std::optional<Reservation> made(const OrderId& id, const Seen<Ticket>& seen) const {
+    const auto& hold = seen.state->hold;
+    if (!hold || hold->order != id || hold->sold) return std::nullopt;
+    const auto& listing = seen.state->listing;
+    Order::Bought bought{ticket, listing.title, listing.price, seen.version - 1};
+    const bool is_allocated = listing.show.has_value();
+    return Reservation{id, std::move(bought), buyer, hold->deadline, is_allocated};
   }
-  std::optional<Reservation> recognised(const OrderId& id,
-                                        const Order::State& first) const override {
-    if (first.buyer != buyer_) return std::nullopt;
+  Task<std::vector<HistoryEntry<Order>>> history(const OrderId& id, Piece piece) const {
+    return market.orders.history(id, std::move(piece));
+  }
+  std::optional<Reservation> recognised(const OrderId& id, const Order::State& first) const {
+    if (first.buyer != buyer) return std::nullopt;
     return Reservation{id, first.ticket, first.buyer, first.deadline, first.show.has_value()};
   }
-
-  void history(const OrderId& id, Piece piece,
-               Callback<std::vector<HistoryEntry<Order>>> done) override {
-    market_.orders.history(id, std::move(piece), std::move(done));
-  }
-
-  const TicketId ticket_;
-  const UserId buyer_;
-  const DurationMs hold_ms_;
 };
 
 // The order that an earlier request placed under this key, or else `refusal`. It writes nothing,
@@ -67,14 +55,13 @@ class Reserving final : public Making<Order, Reservation> {
 Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal) {
   const RequestKey::Command repeat = RequestKey::Claim{key.fingerprint, {}};
   const AskOptions if_claimed{.deadline = call.deadline(), .if_version = 1};
-  const auto claimed =
-      co_await task_of(call.market.request_keys, &RequestKeys::ask, key.id, repeat, if_claimed);
+  const auto claimed = co_await attempt(call.market.request_keys.ask(key.id, repeat, if_claimed));
   if (!claimed)
     co_return tl::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
                                                                            : claimed.error()};
   const OrderId id{claimed->state->id};
   if (is_visitor(call.user())) call.caller = guest_of(id);
-  const auto order = co_await read_own_order(call, id);
+  const auto order = co_await attempt(read_own_order(call, id));
   if (order) co_return PlacedOrder{id, *order};
   co_return tl::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
                                                                                 : order.error()};
@@ -86,26 +73,25 @@ Task<PlacedOrder> allocate(Invocation call, ShowId show, Allocator::Hold hold,
   const OrderId id = hold.order;
   const UserId buyer = hold.buyer;
   auto holding = code ? hold_with_code(call, show, std::move(hold), *code)
-                      : task_of(call.market.allocation, &AllocationService::allocate, show,
-                                Allocator::Command{std::move(hold)}, call.deadline());
-  const auto held = co_await holding;
+                      : call.market.allocation.allocate(show, Allocator::Command{std::move(hold)},
+                                                        call.deadline());
+  const auto held = co_await attempt(std::move(holding));
   if (held)
     co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
   if (!code || !std::holds_alternative<Rejection>(held.error().why))
     co_return tl::unexpected{held.error()};
-  const auto known = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  const auto known = co_await attempt(call.market.orders.get(id, call.deadline()));
   if (known && known->state->buyer == buyer) co_return PlacedOrder{id, *known};
   const bool has_failed = !known && std::holds_alternative<Failure>(known.error().why);
   co_return tl::unexpected{has_failed ? known.error() : held.error()};
 }
 
-Task<std::monostate> require_confirmed(Invocation call) {
-  const auto account =
-      co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
+Task<> require_confirmed(Invocation call) {
+  const auto account = co_await attempt(call.market.accounts.account_of(call.user()));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   if (!account || !account->state.confirmed) co_return rejected_as(Rejection::account_required);
-  co_return std::monostate{};
+  co_return {};
 }
 
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
@@ -113,7 +99,8 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
   const ShowId show = checkout.wanted.show_id();
   const bool queues = !is_resale && !(checkout.code && checkout.code->opens_presale(market.now()));
   if (queues) {
-    const auto admitted = co_await market.rooms.require_admission(call, show, checkout.queue_token);
+    const auto admitted =
+        co_await attempt(market.rooms.require_admission(call, show, checkout.queue_token));
     if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
       co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
     if (!admitted) co_return tl::unexpected{admitted.error()};
@@ -121,19 +108,17 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
 
   const OrderId drawn = market.ids.new_order_id(show.slot());
   const auto claimed = co_await claim(market, checkout.once, drawn.bytes());
-  if (!claimed) co_return tl::unexpected{claimed.error()};
-  const OrderId id{claimed->id};
+  const OrderId id{claimed.id};
   Allocator::Hold hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
   if (checkout.guest) hold.buyer = guest_of(id);
   hold.guest = checkout.guest;
   hold.terms = checkout.terms;
-  auto placed = co_await allocate(call, show, hold, checkout.code);
+  auto placed = co_await attempt(allocate(call, show, hold, checkout.code));
   // Few shows ask for it, so the account is only read then.
   if (!placed && is(placed.error(), Rejection::account_required) && !checkout.guest) {
-    const auto confirmed = co_await require_confirmed(call);
-    if (!confirmed) co_return tl::unexpected{confirmed.error()};
+    co_await require_confirmed(call);
     hold.is_confirmed = true;
-    placed = co_await allocate(call, show, std::move(hold), checkout.code);
+    placed = co_await attempt(allocate(call, show, std::move(hold), checkout.code));
   }
   if (placed && queues) market.rooms.note_order_placed(call, show);
   co_return placed;
@@ -148,11 +133,9 @@ bool may_be_a_seat(const Refusal& refusal) {
 Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
   if (checkout.guest || !checkout.wanted.names_one_ticket())
     co_return co_await order_from_show(call, std::move(checkout));
-  Task<Reservation> reserving{[&](Callback<Reservation> done) {
-    reserve_ticket(call.market, *checkout.wanted.items.front().ticket, call.user(),
-                   checkout.hold_ms, checkout.once, std::move(done));
-  }};
-  auto reserved = co_await reserving;
+  const TicketId ticket = *checkout.wanted.items.front().ticket;
+  auto reserved = co_await attempt(
+      reserve_ticket(call.market, ticket, call.user(), checkout.hold_ms, checkout.once));
   if (!reserved && may_be_a_seat(reserved.error())) {
     const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
     co_return co_await order_from_show(call, std::move(checkout), is_resale);
@@ -160,7 +143,7 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
   if (!reserved) co_return tl::unexpected{reserved.error()};
   const OrderId id = reserved->order;
   if (reserved->is_allocated || checkout.wants_whole_order) {
-    const auto order = co_await read_own_order(call, id);
+    const auto order = co_await attempt(read_own_order(call, id));
     if (order) co_return PlacedOrder{id, *order};
     if (reserved->is_allocated) co_return tl::unexpected{order.error()};
   }
@@ -175,17 +158,17 @@ Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
     return network ? call.market.holds.require_room_for_guests(call, *network, places, hold_ms)
                    : call.market.holds.require_room(call, places, hold_ms);
   };
-  const auto room = co_await require_room(checkout.wanted.places());
+  const auto room = co_await attempt(require_room(checkout.wanted.places()));
   if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
     co_return co_await earlier_order_or(call, *checkout.once.key, room.error());
   if (!room) co_return tl::unexpected{room.error()};
   auto placed = co_await hold_places(call, std::move(checkout));
-  if (!placed || (!network && call.market.rules.unpaid_places_max == 0)) co_return placed;
-  const auto within = co_await require_room(0);
+  if (!network && call.market.rules.unpaid_places_max == 0) co_return placed;
+  const auto within = co_await attempt(require_room(0));
   if (within || !is(within.error(), Rejection::too_many_unpaid_places)) co_return placed;
-  const Order::Command cancel = Order::Cancel{network ? guest_of(placed->id) : call.user()};
-  const auto cancelled = co_await task_of(call.market.orders, &OrderService::ask, placed->id,
-                                          cancel, call.ask_options());
+  const Order::Command cancel = Order::Cancel{network ? guest_of(placed.id) : call.user()};
+  const auto cancelled =
+      co_await attempt(call.market.orders.ask(placed.id, cancel, call.ask_options()));
   if (cancelled) co_return tl::unexpected{within.error()};
   if (std::holds_alternative<Failure>(cancelled.error().why))
     co_return failed_with(Failure::unknown);
@@ -200,10 +183,9 @@ std::uint64_t OrderRequest::places() const {
   return count;
 }
 
-void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
-                    MadeOnce once, Callback<Reservation> done) {
-  std::make_shared<Reserving>(market, ticket, std::move(buyer), hold_ms, once, std::move(done))
-      ->start();
+Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
+                                 MadeOnce once) {
+  return make_once(market, std::move(once), Reserving{market, ticket, std::move(buyer), hold_ms});
 }
 
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
@@ -214,12 +196,10 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
 
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter) {
   const ShowId show = checkout.wanted.show_id();
-  const auto allowed = co_await show_summary_for(call, Action::sell_at_counter, show);
-  if (!allowed) co_return tl::unexpected{allowed.error()};
+  co_await show_summary_for(call, Action::sell_at_counter, show);
   const OrderId drawn = call.market.ids.new_order_id(show.slot());
   const auto claimed = co_await claim(call.market, checkout.once, drawn.bytes());
-  if (!claimed) co_return tl::unexpected{claimed.error()};
-  const OrderId id{claimed->id};
+  const OrderId id{claimed.id};
   Allocator::Hold hold{id, guest_of(id), std::move(checkout.wanted.items), checkout.hold_ms};
   counter.sale.member = call.caller.user.value_or(UserId{});
   hold.counter = std::move(counter);
@@ -229,28 +209,20 @@ Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter 
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
                                         std::uint64_t quantity, std::string queue_token) {
   Market& market = call.market;
-  const auto admitted = co_await market.rooms.require_admission(call, show, std::move(queue_token));
-  if (!admitted) co_return tl::unexpected{admitted.error()};
+  co_await market.rooms.require_admission(call, show, std::move(queue_token));
   const auto summary = co_await show_summary(call, show);
-  if (!summary) co_return tl::unexpected{summary.error()};
-  if (summary->needs_account) {
-    const auto confirmed = co_await require_confirmed(call);
-    if (!confirmed) co_return tl::unexpected{confirmed.error()};
-  }
-  const auto room = co_await market.holds.require_room_to_wait(call, show, quantity);
-  if (!room) co_return tl::unexpected{room.error()};
+  if (summary.needs_account) co_await require_confirmed(call);
+  co_await market.holds.require_room_to_wait(call, show, quantity);
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
   Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
-  auto joined = co_await task_of(market.allocation, &AllocationService::allocate, show,
-                                 std::move(join), call.deadline());
-  if (!joined) co_return joined;
+  auto joined = co_await market.allocation.allocate(show, std::move(join), call.deadline());
   // Concurrent requests for different shows all pass the first check, so it is repeated.
-  if (market.rules.unpaid_places_max != 0 && joined->state->place.position != 0) {
-    const auto within = co_await market.holds.require_room_to_wait(call, show, quantity);
+  if (market.rules.unpaid_places_max != 0 && joined.state->place.position != 0) {
+    const auto within = co_await attempt(market.holds.require_room_to_wait(call, show, quantity));
     if (!within && is(within.error(), Rejection::too_many_unpaid_places)) {
       Allocator::Command leave = Allocator::LeaveList{call.user()};
-      const auto left = co_await task_of(market.allocation, &AllocationService::allocate, show,
-                                         std::move(leave), call.deadline());
+      const auto left =
+          co_await attempt(market.allocation.allocate(show, std::move(leave), call.deadline()));
       if (!left) co_return failed_with(Failure::unknown);
       if (!left->state->place.offer) co_return tl::unexpected{within.error()};
     }
@@ -259,44 +231,37 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
   co_return joined;
 }
 
-Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt) {
+Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted) {
   Market& market = call.market;
-  if (attempt.terms) {
-    const Order::Command accept = Order::AcceptTerms{call.user(), *attempt.terms};
-    auto accepted = co_await task_of(market.orders, &OrderService::ask, attempt.order, accept,
-                                     call.ask_options());
-    if (!accepted) co_return accepted;
+  if (wanted.terms) {
+    const Order::Command accept = Order::AcceptTerms{call.user(), *wanted.terms};
+    co_await market.orders.ask(wanted.order, accept, call.ask_options());
   }
-  const auto allowed =
-      co_await task_of(market.declines, &DeclineLimit::begin_attempt, attempt.payment, call.user(),
-                       attempt.address, market.now());
+  const auto allowed = co_await attempt(
+      market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
   if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
     co_return tl::unexpected{allowed.error()};
   if (!allowed) {
     // The repeat of a known payment tries no new card, and gets its first outcome.
-    auto known =
-        co_await task_of(market.orders, &OrderService::get, attempt.order, call.deadline());
-    if (!known) co_return known;
-    if (!known->state->find_payment(attempt.payment)) {
+    const auto known = co_await market.orders.get(wanted.order, call.deadline());
+    if (!known.state->find_payment(wanted.payment)) {
       market.declines.note_refusal();
       co_return tl::unexpected{allowed.error()};
     }
   }
-  const Order::StartPayment start{attempt.payment, call.user(), attempt.token};
-  const AskOptions options{market.now() + attempt.wait_ms, std::nullopt};
-  auto order = co_await task_of(market.orders, &OrderService::pay, attempt.order, start, options);
-  if (allowed) market.declines.end_attempt(attempt.payment, call.user(), order, market.now());
+  const Order::StartPayment start{wanted.payment, call.user(), wanted.token};
+  const AskOptions options{market.now() + wanted.wait_ms, std::nullopt};
+  auto order = co_await attempt(market.orders.pay(wanted.order, start, options));
+  if (allowed) market.declines.end_attempt(wanted.payment, call.user(), order, market.now());
   co_return order;
 }
 
-Task<std::monostate> require_terms(Invocation call, ShopFileId terms) {
-  const auto brand = co_await call.market.identity.brand(call);
-  if (brand && (*brand)->identity.file(ShopPart::terms) == terms) co_return std::monostate{};
-  const auto file =
-      co_await task_of(call.market.identity, &IdentityService::get_file, terms, call.deadline());
-  if (!file) co_return tl::unexpected{file.error()};
-  if (file->state->part != ShopPart::terms) co_return rejected_as(Rejection::not_found);
-  co_return std::monostate{};
+Task<> require_terms(Invocation call, ShopFileId terms) {
+  const auto brand = co_await attempt(call.market.identity.brand(call));
+  if (brand && (*brand)->identity.file(ShopPart::terms) == terms) co_return {};
+  const auto file = co_await call.market.identity.get_file(terms, call.deadline());
+  if (file.state->part != ShopPart::terms) co_return rejected_as(Rejection::not_found);
+  co_return {};
 }
 
 }  // namespace usher

@@ -8,6 +8,7 @@
 
 #include "actors/market/codes/code_uses.hpp"
 #include "actors/market/core/once.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
@@ -22,8 +23,8 @@ struct Reservation {
   bool is_allocated = false;  // a repeat has found an order that a show's allocator placed
 };
 // For a standalone ticket, also on resale.
-void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
-                    MadeOnce once, Callback<Reservation> done);
+Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
+                                 MadeOnce once);
 
 struct OrderRequest {
   std::optional<ShowId> show;     // if absent, every item names its ticket
@@ -78,9 +79,9 @@ struct PaymentAttempt {
 };
 
 // OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
-Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt);
+Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted);
 
 // Rejected as not_found unless the shop has or had these terms.
-Task<std::monostate> require_terms(Invocation call, ShopFileId terms);
+Task<> require_terms(Invocation call, ShopFileId terms);
 
 }  // namespace usher

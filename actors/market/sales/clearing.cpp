@@ -8,10 +8,8 @@ Task<Seen<Order>> clear_order(Market& market, ShowId clearer, OrderId id, TimeMs
                               std::optional<Order::RequestRefund> refund) {
   Allocator::Command command = Allocator::Clear{id};
   if (refund) command = Allocator::Refund{id, *std::move(refund)};
-  const auto cleared = co_await task_of(market.allocation, &AllocationService::allocate, clearer,
-                                        std::move(command), deadline);
-  if (!cleared) co_return tl::unexpected{cleared.error()};
-  co_return Seen<Order>{cleared->version, {cleared->state, &cleared->state->order.value()}};
+  const auto cleared = co_await market.allocation.allocate(clearer, std::move(command), deadline);
+  co_return Seen<Order>{cleared.version, {cleared.state, &cleared.state->order.value()}};
 }
 
 }  // namespace usher

@@ -56,14 +56,19 @@ void DeclineLimit::post(std::function<void(DeclineGuard&)> step) const {
   if (actor_) caf::anon_send(actor_, DeclineStep{std::move(step)});
 }
 
-void DeclineLimit::begin_attempt(PaymentId payment, UserId buyer, std::string address, TimeMs now,
-                                 Callback<std::monostate> done) const {
-  if (!actor_) return done(std::monostate{});
-  post([payment, buyer = std::move(buyer), address = std::move(address), now,
-        done = exactly_once(runtime_, std::move(done))](DeclineGuard& guard) {
-    const auto wait_s = guard.begin_attempt(payment, buyer, address, now);
-    if (!wait_s) return done(std::monostate{});
-    done(tl::unexpected(Refusal{Rejection::too_many_declines, 0, {}, DurationMs{*wait_s} * 1'000}));
+Task<> DeclineLimit::begin_attempt(PaymentId payment, UserId buyer, std::string address,
+                                   TimeMs now) const {
+  if (!actor_) return answered<std::monostate>(std::monostate{});
+  return from_callback<std::monostate>([this, payment, buyer = std::move(buyer),
+                                        address = std::move(address),
+                                        now](Callback<std::monostate> done) mutable {
+    post([payment, buyer = std::move(buyer), address = std::move(address), now,
+          done = exactly_once(runtime_, std::move(done))](DeclineGuard& guard) {
+      const auto wait_s = guard.begin_attempt(payment, buyer, address, now);
+      if (!wait_s) return done(std::monostate{});
+      done(tl::unexpected(
+          Refusal{Rejection::too_many_declines, 0, {}, DurationMs{*wait_s} * 1'000}));
+    });
   });
 }
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <string>
 
-#include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/sales/decline_guard.hpp"
 
 namespace usher {
@@ -23,8 +23,7 @@ class DeclineLimit {
 
   // After a success, end_attempt() must follow. Rejection: too_many_declines, with the time to
   // wait.
-  void begin_attempt(PaymentId payment, UserId buyer, std::string address, TimeMs now,
-                     Callback<std::monostate> done) const;
+  Task<> begin_attempt(PaymentId payment, UserId buyer, std::string address, TimeMs now) const;
   void end_attempt(PaymentId payment, UserId buyer, const Answered<Seen<Order>>& order,
                    TimeMs now) const;
   void note_refusal() const { ++gauges_.payments_limited; }

@@ -104,14 +104,6 @@ struct OpenWishes {
   }
 };
 
-template <class Query>
-Task<Page<typename Query::Item>> listed(RemoteQueries& queries, const Query& query) {
-  using Rows = Page<typename Query::Item>;
-  return Task<Rows>{[&queries, query](Callback<Rows> done) {
-    run_list(queries, queries.runtime(), query, std::move(done));
-  }};
-}
-
 Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidOrder>& orders,
                                std::uint64_t places, TimeMs now) {
   std::uint64_t held = 0;
@@ -150,20 +142,17 @@ bool HoldLimits::are_on(const ShopRules& rules) {
          all_nodes_read_release_0_4();
 }
 
-Task<std::monostate> HoldLimits::require_room(Invocation call, std::uint64_t places,
-                                              DurationMs hold_ms) const {
+Task<> HoldLimits::require_room(Invocation call, std::uint64_t places, DurationMs hold_ms) const {
   const ShopRules& rules = call.market.rules;
-  if (!are_on(rules)) co_return std::monostate{};
+  if (!are_on(rules)) co_return {};
   const TimeMs now = call.market.now();
   const hold_query::RecentHolds query{call.user(), now - std::max(rules.repeat_window_ms, hold_ms)};
-  const auto orders = co_await hold_query::listed(queries_, query);
-  if (!orders) co_return tl::unexpected{orders.error()};
-  co_return hold_query::judge(rules, orders->rows, places, now);
+  const auto orders = co_await read_list(queries_, queries_.runtime(), query);
+  co_return hold_query::judge(rules, orders.rows, places, now);
 }
 
-Task<std::monostate> HoldLimits::require_room_for_guests(Invocation call, UserId network,
-                                                         std::uint64_t places,
-                                                         DurationMs hold_ms) const {
+Task<> HoldLimits::require_room_for_guests(Invocation call, UserId network, std::uint64_t places,
+                                           DurationMs hold_ms) const {
   constexpr std::size_t buyers_per_network = 4;
   ShopRules rules = call.market.rules;
   if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
@@ -174,9 +163,8 @@ Task<std::monostate> HoldLimits::require_room_for_guests(Invocation call, UserId
   const TimeMs now = call.market.now();
   const hold_query::RecentHolds query{network, now - std::max(rules.repeat_window_ms, hold_ms),
                                       true};
-  const auto orders = co_await hold_query::listed(queries_, query);
-  if (!orders) co_return tl::unexpected{orders.error()};
-  auto room = hold_query::judge(rules, orders->rows, places, now);
+  const auto orders = co_await read_list(queries_, queries_.runtime(), query);
+  auto room = hold_query::judge(rules, orders.rows, places, now);
   if (!room)
     room.error().detail =
         "Guests at your network address have too many unpaid orders. Sign in to order, or try "
@@ -184,16 +172,14 @@ Task<std::monostate> HoldLimits::require_room_for_guests(Invocation call, UserId
   co_return room;
 }
 
-Task<std::monostate> HoldLimits::require_room_to_wait(Invocation call, ShowId show,
-                                                      std::uint64_t places) const {
+Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const {
   const ShopRules& rules = call.market.rules;
   if (!are_on(rules) || rules.unpaid_places_max == 0)
     co_return co_await require_room(call, places, 0);
   const hold_query::OpenWishes query{call.user(), show, call.market.now()};
-  const auto wishes = co_await hold_query::listed(queries_, query);
-  if (!wishes) co_return tl::unexpected{wishes.error()};
-  const auto awaited = std::reduce(wishes->rows.begin(), wishes->rows.end());
-  auto room = co_await require_room(call, places + awaited, 0);
+  const auto wishes = co_await read_list(queries_, queries_.runtime(), query);
+  const auto awaited = std::reduce(wishes.rows.begin(), wishes.rows.end());
+  auto room = co_await attempt(require_room(call, places + awaited, 0));
   if (!room && awaited > 0 && is(room.error(), Rejection::too_many_unpaid_places))
     room.error().detail = "You can hold or wait for at most " +
                           std::to_string(rules.unpaid_places_max) +

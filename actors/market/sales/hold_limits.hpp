@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <variant>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
@@ -20,15 +19,13 @@ class HoldLimits {
   [[nodiscard]] static bool are_on(const ShopRules& rules);
   // Whether the caller may hold so many more places. With 0, whether those held now are within
   // the limit. Rejections: too_many_unpaid_places, and too_many_holds unless `places` is 0.
-  Task<std::monostate> require_room(Invocation call, std::uint64_t places,
-                                    DurationMs hold_ms) const;
+  Task<> require_room(Invocation call, std::uint64_t places, DurationMs hold_ms) const;
   // The same for all guests at one network address together.
-  Task<std::monostate> require_room_for_guests(Invocation call, UserId network,
-                                               std::uint64_t places, DurationMs hold_ms) const;
+  Task<> require_room_for_guests(Invocation call, UserId network, std::uint64_t places,
+                                 DurationMs hold_ms) const;
   // Whether the caller may wait for so many places of the show. An offer is never withheld, so the
   // caller's wishes for other shows count as held.
-  Task<std::monostate> require_room_to_wait(Invocation call, ShowId show,
-                                            std::uint64_t places) const;
+  Task<> require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const;
 
  private:
   RemoteQueries& queries_;

@@ -20,38 +20,33 @@ const UserId& OrderSale::first_seller() const {
 
 Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
-  const auto order = co_await task_of(market.orders, &OrderService::get, id, deadline);
-  if (!order) co_return tl::unexpected{order.error()};
-  if (const UserId* payee = order->state->payee()) co_return OrderSale{*order, *payee};
-  const auto ticket = co_await task_of(market.tickets, &TicketService::get, order->state->ticket.id,
-                                       kept.seen_at(market.now()));
-  if (!ticket) co_return tl::unexpected{ticket.error()};
-  co_return OrderSale{*order, ticket->state->listing.owner};
+  const auto order = co_await market.orders.get(id, deadline);
+  if (const UserId* payee = order.state->payee()) co_return OrderSale{order, *payee};
+  const auto ticket =
+      co_await market.tickets.get(order.state->ticket.id, kept.seen_at(market.now()));
+  co_return OrderSale{order, ticket.state->listing.owner};
 }
 
 Task<OrderSale> view_sale(Invocation call, OrderId id) {
   auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (!sale || may(call.caller, Action::view_order, sale->order.state->buyer)) co_return sale;
-  const auto allowed = co_await authorise(call, Action::view_sale, sale->seller);
-  if (!allowed) co_return tl::unexpected{allowed.error()};
+  if (!may(call.caller, Action::view_order, sale.order.state->buyer))
+    co_await authorise(call, Action::view_sale, sale.seller);
   co_return sale;
 }
 
 Task<Seen<Order>> read_own_order(Invocation call, OrderId id) {
-  auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (order && !may(call.caller, Action::view_order, order->state->buyer))
+  auto order = co_await call.market.orders.get(id, call.deadline());
+  if (!may(call.caller, Action::view_order, order.state->buyer))
     co_return rejected_as(Rejection::not_owner);
   co_return order;
 }
 
 Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version) {
   const auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (!sale) co_return tl::unexpected{sale.error()};
-  const auto allowed = co_await authorise(call, Action::end_hold, sale->first_seller());
-  if (!allowed) co_return tl::unexpected{allowed.error()};
+  co_await authorise(call, Action::end_hold, sale.first_seller());
   const Order::Command end = Order::EndHold{call.caller.is_operator};
   const AskOptions options{call.deadline(), if_version};
-  co_return co_await task_of(call.market.orders, &OrderService::ask, id, end, options);
+  co_return co_await call.market.orders.ask(id, end, options);
 }
 
 }  // namespace usher

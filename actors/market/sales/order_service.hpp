@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 
 namespace usher {
@@ -23,21 +23,18 @@ class OrderService {
  public:
   virtual ~OrderService() = default;
 
-  virtual void ask(OrderId id, Order::Command command, AskOptions options,
-                   Callback<Seen<Order>> done) = 0;
+  virtual Task<Seen<Order>> ask(OrderId id, Order::Command command, AskOptions options) = 0;
   // Starts a payment and waits for its definite outcome: the order complete, or payment_declined;
   // Failure::unknown when the deadline comes first (the order stays awaiting payment), and at once
   // while too many wait already. Also succeeds when the payment needs a challenge
   // (Order::Payment::is_challenged).
-  virtual void pay(OrderId id, Order::StartPayment payment, AskOptions options,
-                   Callback<Seen<Order>> done) = 0;
+  virtual Task<Seen<Order>> pay(OrderId id, Order::StartPayment payment, AskOptions options) = 0;
 
-  virtual void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) = 0;
-  virtual void orders_of(UserId buyer, PageRequest page, Callback<Page<OrderRow>> done) = 0;
+  virtual Task<Seen<Order>> get(OrderId id, TimeMs deadline) = 0;
+  virtual Task<Page<OrderRow>> orders_of(UserId buyer, PageRequest page) = 0;
   // For the operator: the oldest first. An order with doubts of several kinds has several rows.
-  virtual void unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) = 0;
-  virtual void history(OrderId id, Piece piece,
-                       Callback<std::vector<HistoryEntry<Order>>> done) = 0;
+  virtual Task<Page<UnsettledRow>> unsettled(PageRequest page) = 0;
+  virtual Task<std::vector<HistoryEntry<Order>>> history(OrderId id, Piece piece) = 0;
 };
 
 }  // namespace usher

@@ -18,14 +18,12 @@ void call_paced(PaymentService& service, GatewayEndpoint endpoint,
                 std::function<AdminResult<T>()> work, TimeMs deadline,
                 std::function<void(AdminResult<T>)> done) {
   const auto result = std::make_shared<AdminResult<T>>();
-  service.run_paced(
-      endpoint,
-      [result, work = std::move(work)] {
-        *result = work();
-        return result->has_value() || result->error().kind != AdminFailure::Kind::throttled;
-      },
-      deadline,
-      [result, done = std::move(done)](Answered<std::monostate> ran) {
+  auto paced = [result, work = std::move(work)] {
+    *result = work();
+    return result->has_value() || result->error().kind != AdminFailure::Kind::throttled;
+  };
+  service.run_paced(endpoint, std::move(paced), deadline)
+      .start([result, done = std::move(done)](Answered<std::monostate> ran) {
         if (ran) return done(std::move(*result));
         done(tl::unexpected{AdminFailure{"the gateway call did not finish in time"}});
       });
@@ -35,7 +33,7 @@ void call_paced(PaymentService& service, GatewayEndpoint endpoint,
 template <class T>
 Task<AdminResult<T>> at_gateway(Invocation call, GatewayEndpoint endpoint,
                                 std::function<AdminResult<T>()> work) {
-  return Task<AdminResult<T>>{
+  return from_callback<AdminResult<T>>(
       [call, endpoint, work = std::move(work)](const Callback<AdminResult<T>>& done) {
         call_paced<T>(call.market.payments, endpoint, work, call.deadline(),
                       [done](AdminResult<T> result) {
@@ -43,7 +41,7 @@ Task<AdminResult<T>> at_gateway(Invocation call, GatewayEndpoint endpoint,
                           return done(failed_with(Failure::unknown));
                         done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
                       });
-      }};
+      });
 }
 
 }  // namespace usher

@@ -1,4 +1,4 @@
-// The market's payment operations other than OrderService::pay. Callbacks behave as in market.hpp.
+// The market's payment operations other than OrderService::pay. Its tasks behave as in market.hpp.
 // While a cluster still has nodes of an older version, writes fail with Failure::unavailable.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/market.hpp"
@@ -39,34 +40,32 @@ class PaymentService {
   // Rejections: not_found, not_owner, order_not_paid, ticket_not_in_order, payment_disputed,
   // too_many_refunds, refund_too_large, resale_in_progress. Routes use refund_order
   // (actors/market/ledger/books.hpp).
-  virtual void refund(OrderId order, RefundRequest request, TimeMs deadline,
-                      Callback<Seen<Order>> done) = 0;
+  virtual Task<Seen<Order>> refund(OrderId order, RefundRequest request, TimeMs deadline) = 0;
 
   // Reads the current state from the gateway and answers when its effect is durable. Makes no call
   // if nothing can change. Rejections: not_found; payment_mismatch if the reply is an anomaly.
-  virtual void sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
-                    Callback<Seen<Order>> done) = 0;
+  virtual Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) = 0;
 
   // By intent id, charge id or payment id (hex); otherwise not_found. Finds only payments with
   // recorded terms.
-  virtual void locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) = 0;
+  virtual Task<PaymentLocation> locate(std::string reference, TimeMs deadline) = 0;
 
   // A seller's paid orders, refunded ones included, newest ticket first. `page.limit` counts the
   // tickets examined, so a page may have any number of rows.
-  virtual void sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) = 0;
-  virtual void all_orders(PageRequest page, Callback<Page<OrderRow>> done) = 0;
+  virtual Task<Page<OrderRow>> sales_of(UserId seller, PageRequest page) = 0;
+  virtual Task<Page<OrderRow>> all_orders(PageRequest page) = 0;
 
   // For the gateway's current mode; not_found if there is none.
-  virtual void payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) = 0;
+  virtual Task<PayoutAccount> payout_account(UserId seller, TimeMs deadline) = 0;
   // Answers with the account that is kept, which is the first one recorded.
-  virtual void record_payout_account(UserId seller, std::string account, bool ready,
-                                     TimeMs deadline, Callback<PayoutAccount> done) = 0;
+  virtual Task<PayoutAccount> record_payout_account(UserId seller, std::string account, bool ready,
+                                                    TimeMs deadline) = 0;
 
   // Runs a blocking gateway call on a worker when the rate limit allows. `work` returns false if it
   // was throttled, and is then run again. It is not started after the deadline. It must own what
   // it uses.
-  virtual void run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
-                         Callback<std::monostate> done) = 0;
+  virtual Task<> run_paced(GatewayEndpoint endpoint, std::function<bool()> work,
+                           TimeMs deadline) = 0;
 };
 
 }  // namespace usher

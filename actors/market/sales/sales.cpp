@@ -65,10 +65,9 @@ Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                      scan);
 }
 
-Answered<PaymentLocation> locate_payment(const Answered<Page<OrderRow>>& found,
+Answered<PaymentLocation> locate_payment(const Page<OrderRow>& found,
                                          const std::string& reference) {
-  if (!found) return tl::unexpected(found.error());
-  for (const OrderRow& row : found->rows)
+  for (const OrderRow& row : found.rows)
     for (const Order::Payment& payment : row.state.payments) {
       const auto references = references_of(payment);
       if (std::find(references.begin(), references.end(), reference) != references.end())

@@ -15,7 +15,7 @@ namespace usher {
                                                                const std::string& reference,
                                                                const ShardScan& scan = {});
 // The payment with that reference among the orders found. Pure.
-[[nodiscard]] Answered<PaymentLocation> locate_payment(const Answered<Page<OrderRow>>& found,
+[[nodiscard]] Answered<PaymentLocation> locate_payment(const Page<OrderRow>& found,
                                                        const std::string& reference);
 [[nodiscard]] Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,
                                                      const PageRequest& request,

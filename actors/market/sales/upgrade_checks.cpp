@@ -9,8 +9,8 @@
 
 namespace usher {
 
-Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> order,
-                                       Order::RequestRefund refund, TimeMs deadline) {
+Task<> end_resale_offers(Market& market, OrderId id, Seen<Order> order, Order::RequestRefund refund,
+                         TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
   const Order::State& before = *order.state;
   const auto after = after_refund(before, refund, market.now());
@@ -21,25 +21,23 @@ Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> o
   const auto items = before.items();
   for (const LineItem& item : items) {
     if (!is_taken_back(before, *after, item.ticket)) continue;
-    const auto seen = co_await task_of(market.tickets, &TicketService::get, item.ticket,
-                                       kept.seen_at(market.now()));
-    if (!seen) co_return tl::unexpected{seen.error()};
-    const Ticket::State& ticket = *seen->state;
+    const auto seen = co_await market.tickets.get(item.ticket, kept.seen_at(market.now()));
+    const Ticket::State& ticket = *seen.state;
     const bool is_offered = ticket.resale && ticket.resale->sale.order == id;
     const bool is_resold = !ticket.resales.empty() && ticket.resales.back().from == id;
     if (is_resold || (is_offered && ticket.is_being_resold()))
       co_return rejected_as(Rejection::resale_in_progress);
-    if (is_offered) offered.emplace_back(item.ticket, *seen);
+    if (is_offered) offered.emplace_back(item.ticket, seen);
   }
   for (const auto& [ticket, seen] : offered) {
     const Ticket::Command end = Ticket::EndResale{seen.state->resale->sale.holder.value()};
     const AskOptions options{kept.seen_at(market.now()), seen.version};
-    const auto ended = co_await task_of(market.tickets, &TicketService::ask, ticket, end, options);
+    const auto ended = co_await attempt(market.tickets.ask(ticket, end, options));
     if (ended) continue;
     if (std::holds_alternative<Failure>(ended.error().why)) co_return tl::unexpected{ended.error()};
     co_return rejected_as(Rejection::resale_in_progress);  // the offer has changed since the read
   }
-  co_return std::monostate{};
+  co_return {};
 }
 
 }  // namespace usher

@@ -9,7 +9,7 @@
 namespace usher {
 
 // For the tickets that `refund` would take back. Rejections: as the refund, and resale_in_progress.
-Task<std::monostate> end_resale_offers(Market& market, OrderId id, Seen<Order> order,
-                                       Order::RequestRefund refund, TimeMs deadline);
+Task<> end_resale_offers(Market& market, OrderId id, Seen<Order> order, Order::RequestRefund refund,
+                         TimeMs deadline);
 
 }  // namespace usher

@@ -63,23 +63,20 @@ Answered<Page<MissedEdits>> read_missed_edits(const Journal& journal, TimeMs now
   return found;
 }
 
-Task<std::monostate> catch_up_shows(Invocation call) {
+Task<> catch_up_shows(Invocation call) {
   constexpr std::size_t shows_per_page = 16;
   const ShowService& shows = call.market.shows;
   PageRequest wanted{shows_per_page, {}, "upgrade"};
   Answered<std::monostate> outcome;
   do {
-    const auto page =
-        co_await task_of(shows, &ShowService::missed_edits, call.market.now(), wanted);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const MissedEdits& row : page->rows) {
+    const auto page = co_await shows.missed_edits(call.market.now(), wanted);
+    for (const MissedEdits& row : page.rows) {
       const Show::Command command = row.catch_up;
       const AskOptions if_unchanged{call.deadline(), row.version};
-      const auto started =
-          co_await task_of(shows, &ShowService::ask, row.show, command, if_unchanged);
+      const auto started = co_await attempt(shows.ask(row.show, command, if_unchanged));
       if (!started) outcome = tl::unexpected{started.error()};
     }
-    wanted.after = page->next;
+    wanted.after = page.next;
   } while (wanted.after);
   co_return outcome;
 }

@@ -2,8 +2,6 @@
 // holders miss it. The show's history tells which changes those are.
 #pragma once
 
-#include <variant>
-
 #include "actors/market/core/task.hpp"
 #include "actors/market/shows/show_service.hpp"
 
@@ -18,6 +16,6 @@ class ShardScan;
                                                             const ShardScan& scan);
 
 // Starts the missing follow-ups. It can be interrupted and repeated.
-Task<std::monostate> catch_up_shows(Invocation call);
+Task<> catch_up_shows(Invocation call);
 
 }  // namespace usher

@@ -7,7 +7,7 @@
 namespace usher {
 
 Task<Seen<Show>> change_show(Invocation call, ShowId id, Show::Command command) {
-  return task_of(call.market.shows, &ShowService::ask, id, std::move(command), call.ask_options());
+  return call.market.shows.ask(id, std::move(command), call.ask_options());
 }
 
 Task<Seen<Show>> store_plan(Invocation call, ShowChange change, ShowId id,
@@ -19,23 +19,21 @@ Task<Seen<Show>> store_plan(Invocation call, ShowChange change, ShowId id,
     head.bytes = bytes.substr(head.index * size, size);
     const Show::Command piece = head;
     auto stored = co_await change(call, id, piece);
-    if (!stored || head.index + 1 >= count) co_return stored;
+    if (head.index + 1 >= count) co_return stored;
   }
 }
 
 Task<Seen<Show>> copy_show(Invocation call, ShowId source_id, Show::State source, ShowId id,
                            Show::Details details) {
-  auto bytes =
-      co_await task_of(call.market.shows, &ShowService::plan_bytes, source_id, source.plan);
-  if (!bytes) co_return tl::unexpected{bytes.error()};
+  auto bytes = co_await call.market.shows.plan_bytes(source_id, source.plan);
   const Show::Command create = Show::Create{source.seller, std::move(details), source.categories};
   auto copy = co_await change_show(call, id, create);
-  if (!copy || bytes->empty() || !copy->state->plan.digest.empty() || copy->state->was_published)
+  if (bytes.empty() || !copy.state->plan.digest.empty() || copy.state->was_published)
     co_return copy;
   Show::StorePlanPiece head{source.seller, source.plan.digest, source.plan.groups, 0, 0, {},
                             source.marks};
   for (Show::SeatGroup& group : head.groups) group.price.reset();  // an edit may have replaced it
-  co_return co_await store_plan(call, change_show, id, head, *std::move(bytes));
+  co_return co_await store_plan(call, change_show, id, head, std::move(bytes));
 }
 
 }  // namespace usher

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <functional>
 #include <string>
-#include <variant>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
@@ -13,13 +12,12 @@ namespace usher {
 
 // Rejected as too_many_shows if `more` would take the caller over ShopRules::shows_per_account_max
 // drafts and upcoming shows. Concurrent creations are not counted.
-Task<std::monostate> require_show_quota(Invocation call, std::size_t more = 1);
+Task<> require_show_quota(Invocation call, std::size_t more = 1);
 
 // ShowService::compute, for callers that do not know shows.
-Task<std::monostate> compute_on_worker(Market& market, std::string client,
-                                       std::function<void()> work);
+Task<> compute_on_worker(Market& market, std::string client, std::function<void()> work);
 
 // As the operator.
-Task<std::monostate> stop_sale(Invocation call, ShowId id);
+Task<> stop_sale(Invocation call, ShowId id);
 
 }  // namespace usher

@@ -1,8 +1,8 @@
 #include "actors/market/shows/show_service.hpp"
 
-#include <memory>
 #include <utility>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -210,25 +210,6 @@ struct Picture {
   }
 };
 
-struct PlanRead {
-  RemoteQueries& queries;
-  const ListReaders& readers;
-  ShowId show;
-  std::vector<Version> pieces;
-  Callback<std::string> done;
-  std::string bytes = {};
-};
-
-void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
-  if (next == read->pieces.size()) return read->done(std::move(read->bytes));
-  run_list(read->queries, read->readers, PlanPiece{read->show, read->pieces[next]},
-           [read, next](const Answered<Page<std::string>>& page) {
-             if (!page) return read->done(tl::unexpected(page.error()));
-             for (const std::string& piece : page->rows) read->bytes += piece;
-             read_pieces(read, next + 1);
-           });
-}
-
 }  // namespace
 }  // namespace show_query
 
@@ -238,72 +219,77 @@ ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
   define_lists<Search, OfSeller, Tickets, Missed, PlanPiece, Picture>(queries, readers);
 }
 
-void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
-                      Callback<Seen<Show>> done) const {
-  if (!all_nodes_read_shows() || !all_nodes_read(command)) return done(awaits_upgrade());
+Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions options) const {
+  if (!all_nodes_read_shows() || !all_nodes_read(command))
+    return answered<Seen<Show>>(awaits_upgrade());
   if (all_nodes_read_release_0_4()) {
     if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
     if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
   }
-  queries_.door().ask<Show>(id, std::move(command), options, std::move(done));
+  return ask_aggregate<Show>(queries_.door(), id, std::move(command), options);
 }
 
-void ShowService::get(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const {
-  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
-  queries_.door().get<Show>(id, deadline, std::move(done));
+Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
+  if (!all_nodes_read_shows()) return answered<Seen<Show>>(failed_with(Failure::unavailable));
+  return read_aggregate<Show>(queries_.door(), id, deadline);
 }
 
-void ShowService::get_recent(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const {
-  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
-  constexpr DurationMs show_lag_ms_max = 250;
+// It is no coroutine, because every order for a show reads it.
+Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
+  if (!all_nodes_read_shows()) return answered<Seen<Show>>(failed_with(Failure::unavailable));
   Door& door = queries_.door();
-  auto then = [&door, id, deadline, done = std::move(done)](Answered<Seen<Show>> show) mutable {
-    if (show && show->state->stage == Show::Stage::published) return done(std::move(show));
-    door.get<Show>(id, deadline, std::move(done));
-  };
-  door.get_recent<Show>(id, show_lag_ms_max, deadline, std::move(then));
+  return from_callback<Seen<Show>>([&door, id, deadline](Callback<Seen<Show>> done) {
+    constexpr DurationMs show_lag_ms_max = 250;
+    auto then = [&door, id, deadline, done = std::move(done)](Answered<Seen<Show>> show) mutable {
+      if (show && show->state->stage == Show::Stage::published) return done(std::move(show));
+      door.get<Show>(id, deadline, std::move(done));
+    };
+    door.get_recent<Show>(id, show_lag_ms_max, deadline, std::move(then));
+  });
 }
 
-void ShowService::search(ShowSearch search, Callback<Page<ShowRow>> done) const {
-  run_list(queries_, readers_, show_query::Search{std::move(search)}, std::move(done));
+Task<Page<ShowRow>> ShowService::search(ShowSearch search) const {
+  return read_list(queries_, readers_, show_query::Search{std::move(search)});
 }
 
-void ShowService::shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const {
-  run_list(queries_, readers_, show_query::OfSeller{std::move(seller), std::move(page)},
-           std::move(done));
+Task<Page<ShowRow>> ShowService::shows_of(UserId seller, PageRequest page) const {
+  return read_list(queries_, readers_, show_query::OfSeller{std::move(seller), std::move(page)});
 }
 
-void ShowService::tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const {
-  run_list(queries_, readers_, show_query::Tickets{id, std::move(page)}, std::move(done));
+Task<Page<TicketRow>> ShowService::tickets_of(ShowId id, PageRequest page) const {
+  return read_list(queries_, readers_, show_query::Tickets{id, std::move(page)});
 }
 
-void ShowService::missed_edits(TimeMs now, PageRequest page,
-                               Callback<Page<MissedEdits>> done) const {
-  run_list(queries_, readers_, show_query::Missed{now, std::move(page)}, std::move(done));
+Task<Page<MissedEdits>> ShowService::missed_edits(TimeMs now, PageRequest page) const {
+  return read_list(queries_, readers_, show_query::Missed{now, std::move(page)});
 }
 
-void ShowService::picture_files(StoredPicture picture, Callback<PictureFiles> done) const {
-  run_list(queries_, readers_, show_query::Picture{std::move(picture)},
-           [done = std::move(done)](Answered<Page<PictureFiles>> page) {
-             if (!page) return done(tl::unexpected{page.error()});
-             if (page->rows.empty()) return done(failed_with(Failure::unavailable));
-             done(std::move(page->rows.front()));
-           });
+Task<PictureFiles> ShowService::picture_files(StoredPicture picture) const {
+  const show_query::Picture query{std::move(picture)};
+  auto page = co_await read_list(queries_, readers_, query);
+  if (page.rows.empty()) co_return failed_with(Failure::unavailable);
+  co_return std::move(page.rows.front());
 }
 
-void ShowService::plan_bytes(ShowId id, const Show::StoredPlan& plan,
-                             Callback<std::string> done) const {
-  show_query::PlanRead read{queries_, readers_, id, plan.pieces, std::move(done)};
-  show_query::read_pieces(std::make_shared<show_query::PlanRead>(std::move(read)), 0);
+Task<std::string> ShowService::plan_bytes(ShowId id, Show::StoredPlan plan) const {
+  std::string bytes;
+  for (const Version version : plan.pieces) {
+    const show_query::PlanPiece query{id, version};
+    const auto page = co_await read_list(queries_, readers_, query);
+    for (const std::string& piece : page.rows) bytes += piece;
+  }
+  co_return bytes;
 }
 
-void ShowService::compute(const std::string& client, std::function<void()> work,
-                          Callback<std::monostate> done) const {
-  queries_.door().run_stale(show_query::bulk_queue(readers_), client, std::move(done),
-                            [work = std::move(work)]() -> Answered<std::monostate> {
-                              work();
-                              return std::monostate{};
-                            });
+Task<> ShowService::compute(std::string client, std::function<void()> work) const {
+  return from_callback<std::monostate>([this, client = std::move(client), work = std::move(work)](
+                                           Callback<std::monostate> done) mutable {
+    queries_.door().run_stale(show_query::bulk_queue(readers_), client, std::move(done),
+                              [work = std::move(work)]() -> Answered<std::monostate> {
+                                work();
+                                return std::monostate{};
+                              });
+  });
 }
 
 }  // namespace usher

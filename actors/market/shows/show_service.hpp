@@ -1,11 +1,11 @@
-// Commands and reads of shows. Any thread may call, and each callback is called exactly once.
+// Commands and reads of shows. Any thread may call, and each task gets exactly one answer.
 #pragma once
 
 #include <functional>
 #include <limits>
 #include <string>
-#include <variant>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
@@ -42,28 +42,27 @@ class ShowService {
   // Defines the queries. Both arguments must outlive this object.
   ShowService(RemoteQueries& queries, const ListReaders& readers);
 
-  void ask(ShowId id, Show::Command command, AskOptions options, Callback<Seen<Show>> done) const;
-  void get(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const;
+  Task<Seen<Show>> ask(ShowId id, Show::Command command, AskOptions options) const;
+  Task<Seen<Show>> get(ShowId id, TimeMs deadline) const;
 
   // In a cluster it may miss an edit of the last 250 ms, but not the show's publication.
-  void get_recent(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const;
+  Task<Seen<Show>> get_recent(ShowId id, TimeMs deadline) const;
 
   // Published shows that are not cancelled, by start.
-  void search(ShowSearch search, Callback<Page<ShowRow>> done) const;
+  Task<Page<ShowRow>> search(ShowSearch search) const;
   // Newest first. A page of long shows may end early.
-  void shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const;
+  Task<Page<ShowRow>> shows_of(UserId seller, PageRequest page) const;
   // The tickets that were ever held, by place.
-  void tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const;
+  Task<Page<TicketRow>> tickets_of(ShowId id, PageRequest page) const;
   // The shows that are not over, and whose tickets have missed a change. `page.limit` counts the
   // shows that are examined.
-  void missed_edits(TimeMs now, PageRequest page, Callback<Page<MissedEdits>> done) const;
-  void picture_files(StoredPicture picture, Callback<PictureFiles> done) const;
+  Task<Page<MissedEdits>> missed_edits(TimeMs now, PageRequest page) const;
+  Task<PictureFiles> picture_files(StoredPicture picture) const;
   // For decode_plan(). Empty for a show without seats.
-  void plan_bytes(ShowId id, const Show::StoredPlan& plan, Callback<std::string> done) const;
+  Task<std::string> plan_bytes(ShowId id, Show::StoredPlan plan) const;
 
   // Runs long work, such as an import, on the bulk readers.
-  void compute(const std::string& client, std::function<void()> work,
-               Callback<std::monostate> done) const;
+  Task<> compute(std::string client, std::function<void()> work) const;
 
  private:
   RemoteQueries& queries_;

@@ -37,17 +37,15 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
 }  // namespace
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id) {
-  const auto show = co_await task_of(call.market.shows, &ShowService::get, id, call.deadline());
-  if (!show) co_return tl::unexpected{show.error()};
-  co_return summarize(id, *show->state, call.market.now());
+  const auto show = co_await call.market.shows.get(id, call.deadline());
+  co_return summarize(id, *show.state, call.market.now());
 }
 
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
   auto show = co_await show_summary(call, id);
-  if (!show) co_return show;
-  const auto allowed = co_await authorise(call, action, show->seller);
+  const auto allowed = co_await attempt(authorise(call, action, show.seller));
   if (allowed) co_return show;
-  const bool is_public = show->was_published && !show->is_taken_down;
+  const bool is_public = show.was_published && !show.is_taken_down;
   if (is(allowed.error(), Rejection::not_owner) && !is_public)
     co_return rejected_as(Rejection::not_found);
   co_return tl::unexpected{allowed.error()};
@@ -57,8 +55,7 @@ Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {
   Occasions found;
   for (const ShowId& id : shows) {
     if (found.contains(id)) continue;
-    const auto show =
-        co_await task_of(call.market.shows, &ShowService::get_recent, id, call.deadline());
+    const auto show = co_await attempt(call.market.shows.get_recent(id, call.deadline()));
     if (!show) break;
     found.emplace(id, show->state->details.occasion());
   }
@@ -66,10 +63,9 @@ Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {
 }
 
 Task<Page<ShowSummary>> show_summaries_of(Invocation call, UserId seller, PageRequest page) {
-  const auto shows = co_await task_of(call.market.shows, &ShowService::shows_of, seller, page);
-  if (!shows) co_return tl::unexpected{shows.error()};
-  Page<ShowSummary> summaries{{}, shows->next};
-  for (const ShowRow& row : shows->rows)
+  const auto shows = co_await call.market.shows.shows_of(seller, page);
+  Page<ShowSummary> summaries{{}, shows.next};
+  for (const ShowRow& row : shows.rows)
     summaries.rows.push_back(summarize(row.id, row.state, call.market.now()));
   co_return summaries;
 }

@@ -10,6 +10,7 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/audience/audience_service.hpp"
 #include "actors/market/codes/code_uses.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
@@ -50,12 +51,12 @@ class NodeIds final : public IdSource, public RequestKeys {
   TicketId new_ticket_id() override { return seeded_.new_id<TicketId>(); }
   OrderId new_order_id(Slot slot) override { return seeded_.new_id<OrderId>(slot); }
   PaymentId new_payment_id(Slot slot) override { return seeded_.new_id<PaymentId>(slot); }
-  void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
-           Callback<Seen<RequestKey>> done) override {
-    door_.ask<RequestKey>(id, command, options, std::move(done));
+  Task<Seen<RequestKey>> ask(RequestKeyId id, RequestKey::Command command,
+                             AskOptions options) override {
+    return ask_aggregate<RequestKey>(door_, id, command, options);
   }
-  void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) override {
-    door_.get<RequestKey>(id, deadline, std::move(done));
+  Task<Seen<RequestKey>> get(RequestKeyId id, TimeMs deadline) override {
+    return read_aggregate<RequestKey>(door_, id, deadline);
   }
 
  private:
@@ -146,7 +147,7 @@ struct Node::Impl {
   }
 
   void add_addresses(Order::GatewayCall call, Callback<Order::GatewayCall> done) {
-    with_addresses(background_call(), std::move(call))(std::move(done));
+    with_addresses(background_call(), std::move(call)).start(std::move(done));
   }
 
   // A reminder repeats each of these if it fails.
@@ -155,16 +156,16 @@ struct Node::Impl {
     return {market, Principal::the_operator(), step_ms};
   }
   void check_closing(const AccountKey& key) {
-    finish_closing(background_call(), key)([](const auto&) {});
+    finish_closing(background_call(), key).start([](const auto&) {});
   }
   void look_up_holder(const OrderId& order, const UserId& holder) {
-    check_holder(background_call(), order, holder)([](const auto&) {});
+    check_holder(background_call(), order, holder).start([](const auto&) {});
   }
   void resume_dates(const ProductionId& production) {
-    update_dates(background_call(), production)([](const auto&) {});
+    update_dates(background_call(), production).start([](const auto&) {});
   }
   void settle_uses(const VoucherId& voucher) {
-    check_uses(background_call(), voucher)([](const auto&) {});
+    check_uses(background_call(), voucher).start([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;

@@ -130,9 +130,10 @@ class RealNode final : public Strategy {
       done(*answer);
     };
     if (command)
-      market.tickets.ask(ids_[ticket], *command, {.deadline = deadline, .if_version = {}}, hand_on);
+      market.tickets.ask(ids_[ticket], *command, {.deadline = deadline, .if_version = {}})
+          .start(hand_on);
     else
-      market.tickets.get(ids_[ticket], deadline, hand_on);
+      market.tickets.get(ids_[ticket], deadline).start(hand_on);
   }
 
   Seen<Ticket> wait_for(std::size_t ticket, const std::optional<Ticket::Command>& command) {

@@ -12,59 +12,56 @@
 #include "http/views/problem.hpp"
 
 namespace usher::http {
+namespace {
 
-asio::awaitable<Answered<AccountRow>> account_named(Context& context, Email name) {
-  return result_of(find_account(context.call_by({}), std::move(name)));
-}
-
-asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::string address) {
-  std::vector<Email> names;  // in the order in which signing in tries them
-  names.push_back(former_account_name(address));
-  if (auto name = account_name(address); name != names.front()) names.push_back(std::move(name));
+Task<AccountRow> first_account_named(Invocation call, std::vector<Email> names) {
   for (const Email& name : names) {
-    auto looking = account_named(context, name);
-    auto account = co_await std::move(looking);
+    auto account = co_await attempt(find_account(call, name));
     if (account || !is(account.error(), Rejection::not_found)) co_return account;
   }
   const Refusal unknown{Rejection::not_found, 0, {}};
   co_return tl::unexpected{unknown};
 }
 
-asio::awaitable<Answered<AccountRow>> account_by_id(Context& context, UserId user) {
-  return result_of(context.market.accounts, &AccountService::account_of, std::move(user));
+}  // namespace
+
+Task<AccountRow> account_named(Context& context, Email name) {
+  return find_account(context.call_by({}), std::move(name));
 }
 
-asio::awaitable<tl::expected<AccountRow, Response>> own_account(Context& context,
-                                                                const Request& request) {
-  auto asking = signed_in(context, request);
-  const auto session = co_await std::move(asking);
-  if (!session) co_return tl::unexpected{session.error()};
-  const std::vector<AccountKey> keys = accounts_of(*session);
+Task<AccountRow> account_by_address(Context& context, std::string address) {
+  std::vector<Email> names;  // in the order in which signing in tries them
+  names.push_back(former_account_name(address));
+  if (auto name = account_name(address); name != names.front()) names.push_back(std::move(name));
+  return first_account_named(context.call_by({}), std::move(names));
+}
+
+Task<AccountRow> account_by_id(Context& context, UserId user) {
+  return context.market.accounts.account_of(std::move(user));
+}
+
+RouteTask<AccountRow> own_account(Context& context, const Request& request) {
+  const auto session = co_await signed_in(context, request);
+  const std::vector<AccountKey> keys = accounts_of(session);
   for (const AccountKey& key : keys) {
-    auto looking = get<Account>(context.market.accounts, key, context.deadline());
-    const auto account = co_await std::move(looking);
+    const auto account = co_await attempt(context.market.accounts.get(key, context.deadline()));
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{problem(account.error())};
-    if (!account || account->state->user != session->user) continue;
-    if (account->state->closed || session->version < account->state->session_version) break;
+    if (!account || account->state->user != session.user) continue;
+    if (account->state->closed || session.version < account->state->session_version) break;
     AccountRow row{key, account->version, *account->state};
     co_return row;
   }
   co_return tl::unexpected{not_authorized()};
 }
 
-asio::awaitable<Answered<Seen<Account>>> update_account(Context& context, AccountRow account,
-                                                        Account::Change change,
-                                                        std::string new_hash) {
+Task<Seen<Account>> update_account(Context& context, AccountRow account, Account::Change change,
+                                   std::string new_hash) {
   Account::Command command =
       Account::Update{account.state.user, change, account.state.password_hash, std::move(new_hash)};
-  const TimeMs began = context.steady_now();
-  auto asking =
-      ask<Account>(context.market.accounts, account.id, std::move(command), context.ask_options());
-  auto updated = co_await std::move(asking);
-  if (updated && context.session_versions->is_on())
-    context.session_versions->learn(account.state.user, updated->state->session_version, began);
-  co_return updated;
+  return learning_session_version(
+      context, account.state.user,
+      context.market.accounts.ask(account.id, std::move(command), context.ask_options()));
 }
 
 JsonBody as_credentials(const JsonBody& body, std::string_view field) {
@@ -76,17 +73,16 @@ JsonBody as_credentials(const JsonBody& body, std::string_view field) {
   return credentials;
 }
 
-asio::awaitable<std::optional<Response>> require_password(Context& context, const Request& request,
-                                                          const JsonBody& body, std::string field,
-                                                          AccountRow account) {
+RouteTask<> require_password(Context& context, const Request& request, const JsonBody& body,
+                             std::string field, AccountRow account) {
   if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
-    co_return too_many_requests(*wait_s);
+    co_return tl::unexpected{too_many_requests(*wait_s)};
   const auto typed = validate_sign_in(as_credentials(body, field));
   if (!typed)
-    co_return field_error(typed.error().front().code, typed.error().front().message, field);
-  auto checking = refuse_wrong_password(context, request, address_of(account),
-                                        account.state.password_hash, *typed, field);
-  co_return co_await std::move(checking);
+    co_return tl::unexpected{
+        field_error(typed.error().front().code, typed.error().front().message, field)};
+  co_return co_await refuse_wrong_password(context, request, address_of(account),
+                                           account.state.password_hash, *typed, field);
 }
 
 tl::expected<JsonBody, BodyError> customer_body(const Context& context, const Request& request) {

@@ -10,30 +10,22 @@
 #include "actors/market/accounts/audit_log.hpp"
 #include "base/json_writer.hpp"
 #include "http/routes/context.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
 // The open account with this address, or not_found.
-[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_address(Context& context,
-                                                                       std::string address);
+Task<AccountRow> account_by_address(Context& context, std::string address);
 // The same for exactly this normalised address.
-[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_named(Context& context, Email name);
+Task<AccountRow> account_named(Context& context, Email name);
 // It may be closed.
-[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_id(Context& context, UserId user);
+Task<AccountRow> account_by_id(Context& context, UserId user);
 // The signed-in user's account; otherwise 401 or 503.
-[[nodiscard]] asio::awaitable<tl::expected<AccountRow, Response>> own_account(
-    Context& context, const Request& request);
-[[nodiscard]] asio::awaitable<Answered<Seen<Account>>> update_account(Context& context,
-                                                                      AccountRow account,
-                                                                      Account::Change change,
-                                                                      std::string new_hash = {});
+RouteTask<AccountRow> own_account(Context& context, const Request& request);
+Task<Seen<Account>> update_account(Context& context, AccountRow account, Account::Change change,
+                                   std::string new_hash = {});
 // 400 or 429 unless the body's `field` is the account's password.
-[[nodiscard]] asio::awaitable<std::optional<Response>> require_password(Context& context,
-                                                                        const Request& request,
-                                                                        const JsonBody& body,
-                                                                        std::string field,
-                                                                        AccountRow account);
+RouteTask<> require_password(Context& context, const Request& request, const JsonBody& body,
+                             std::string field, AccountRow account);
 
 // The body's `field` in the form that the sign-up and sign-in validators take.
 [[nodiscard]] JsonBody as_credentials(const JsonBody& body, std::string_view field);
@@ -43,17 +35,13 @@ namespace usher::http {
 void write_account_fields(JsonWriter& json, const Account::State& account);
 
 // Records an operator's action with the request's `reason`; otherwise 400, 401 or 503.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
-                                                                             const Request& request,
-                                                                             AuditAction action,
-                                                                             std::string target);
+RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
+                                  std::string target);
 
 // For an action that others may take too, or that needs no reason. It records nothing for them, nor
 // below cluster version 13.
-[[nodiscard]] asio::awaitable<std::optional<Response>> audit_operator(Context& context,
-                                                                      const Request& request,
-                                                                      AuditAction action,
-                                                                      std::string target);
+RouteTask<> audit_operator(Context& context, const Request& request, AuditAction action,
+                           std::string target);
 
 [[nodiscard]] Response mail_is_off();
 [[nodiscard]] Response link_is_invalid();

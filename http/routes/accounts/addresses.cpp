@@ -1,5 +1,4 @@
 // Where an account's mail goes, and in which language.
-#include <utility>
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
@@ -27,71 +26,53 @@ constexpr DurationMs link_ms = 86'400'000;
 Task<Seen<Mail>> mail_links(Invocation call, MailId id, Account::State account, std::string email) {
   const Mail::Command notice = Mail::Queue{{MailKind::address_notice, account.user}, account.email};
   const auto notice_id = id_from_hash<MailId>(id.hex(), "notice");
-  auto told =
-      co_await task_of(call.market.outbox, &MailOutbox::ask, notice_id, notice, call.ask_options());
-  if (!told) co_return told;
+  co_await call.market.outbox.ask(notice_id, notice, call.ask_options());
   const Mail::Command link = Mail::Queue{{.kind = MailKind::change_address,
                                           .to = account.user,
                                           .title = to_hex(link_for(account).password_mark),
                                           .until = call.market.now() + link_ms},
                                          email};
-  co_return co_await task_of(call.market.outbox, &MailOutbox::ask, id, link, call.ask_options());
+  co_return co_await call.market.outbox.ask(id, link, call.ask_options());
 }
 
 // POST /api/users/address {email, password}  ->  202 | 400 | 401 | 409 | 429 | 503
-asio::awaitable<Response> request_change(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  const auto email = read_email(request.body);
-  if (!email) co_return problem(email.error());
+Reply request_change(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
+  const auto account = co_await own_account(context, request);
+  const auto email = co_await read_email(request.body);
   if (!context.options.sends_mail()) co_return mail_is_off();
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
-  if (!account->state.can_change_address())
+  if (!account.state.can_change_address())
     co_return problem(rejected_as(Rejection::address_not_changeable).value());
-  auto checking = require_password(context, request, *body, "password", *account);
-  const auto refusal = co_await std::move(checking);
-  if (refusal) co_return *refusal;
+  co_await require_password(context, request, body, "password", account);
   if (const auto wait_s =
-          context.buyers_mails.refuse(account->state.user.text, context.steady_now()))
+          context.buyers_mails.refuse(account.state.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
-  auto finding = account_by_address(context, *email);
-  const auto other = co_await std::move(finding);
+  const auto other = co_await attempt(account_by_address(context, email));
   if (other) co_return field_error(code::email_in_use, "Email in use", "email");
   if (!is(other.error(), Rejection::not_found)) co_return problem(other.error());
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  auto mailing =
-      result_of(mail_links(context.call_by({}), MailId{attempt->id}, account->state, *email));
-  const auto mailed = co_await std::move(mailing);
-  co_return mailed ? json_response(202, "{}") : problem(mailed.error());
+  const auto claimed = co_await attempt_of(context, request);
+  co_await mail_links(context.call_by({}), MailId{claimed.id}, account.state, email);
+  co_return json_response(202, "{}");
 }
 
 // POST /api/users/address/complete {token, password}  ->  200 | 400 | 403 | 409 | 429 | 503
 // With the password, a link that went to a mistyped address does not give the account away.
-asio::awaitable<Response> complete_change(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
+Reply complete_change(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
   const auto link = read_link_token(context.options.auth.key, MailKind::change_address,
-                                    body->text("token").value_or(""), context.market.now());
+                                    body.text("token").value_or(""), context.market.now());
   if (!link) co_return link_is_invalid();
-  auto looking = account_by_id(context, link->user);
-  const auto account = co_await std::move(looking);
+  const auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   const bool is_done = account && account->state.email == link->new_address;
   if (!account || (!is_done && link->password_mark != link_for(account->state).password_mark))
     co_return link_is_invalid();
-  auto checking = require_password(context, request, *body, "password", *account);
-  const auto refusal = co_await std::move(checking);
-  if (refusal) co_return *refusal;
+  co_await require_password(context, request, body, "password", *account);
   if (is_done || account->state.blocked) co_return begin_session(context, 200, account->state);
   const TimeMs began = context.steady_now();
-  auto changing = result_of(change_address(context.call_by({}), *account,
-                                           account_name(link->new_address), link->new_address));
-  const auto changed = co_await std::move(changing);
+  const auto changed = co_await attempt(change_address(
+      context.call_by({}), *account, account_name(link->new_address), link->new_address));
   if (!changed)
     co_return is(changed.error(), Rejection::stale_version) ? link_is_invalid()
                                                             : problem(changed.error());
@@ -101,20 +82,16 @@ asio::awaitable<Response> complete_change(Context& context, const Request& reque
 }
 
 // PUT /api/users/language {language}  ->  204 | 400 | 401 | 503
-asio::awaitable<Response> put_language(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  const Language language{body->text("language").value_or("")};
+Reply put_language(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
+  const auto account = co_await own_account(context, request);
+  const Language language{body.text("language").value_or("")};
   if (language.tag().empty())
     co_return field_error(code::invalid_parameter, "The shop does not have this language",
                           "language");
-  auto setting = ask<Account>(context.market.accounts, account->id,
-                              Account::SetLanguage{language.tag()}, context.ask_options());
-  const auto set = co_await std::move(setting);
-  co_return set ? no_content() : problem(set.error());
+  const Account::Command command = Account::SetLanguage{language.tag()};
+  co_await context.market.accounts.ask(account.id, command, context.ask_options());
+  co_return no_content();
 }
 
 }  // namespace

@@ -16,14 +16,11 @@ namespace usher::http {
 namespace password_routes {
 namespace {
 
-asio::awaitable<tl::expected<AccountRow, Response>> linked_account(Context& context,
-                                                                   const JsonBody& body,
-                                                                   MailKind purpose) {
+RouteTask<AccountRow> linked_account(Context& context, const JsonBody& body, MailKind purpose) {
   const auto link = read_link_token(context.options.auth.key, purpose,
                                     body.text("token").value_or(""), context.market.now());
   if (!link) co_return tl::unexpected{link_is_invalid()};
-  auto looking = account_by_id(context, link->user);
-  auto account = co_await std::move(looking);
+  auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{problem(account.error())};
   if (!account || account->state.closed ||
@@ -34,18 +31,14 @@ asio::awaitable<tl::expected<AccountRow, Response>> linked_account(Context& cont
 }
 
 // Ends all sessions and starts a new one. `overtaken` is the answer if another change came first.
-asio::awaitable<Response> set_password(Context& context, const Request& request,
-                                       const JsonBody& body, AccountRow account,
-                                       Response overtaken) {
+Reply set_password(Context& context, const Request& request, const JsonBody& body,
+                   AccountRow account, Response overtaken) {
   const auto chosen =
-      validate_sign_up(as_credentials(body, "password"), context.options.validation);
-  if (!chosen) co_return problem(chosen.error());
-  auto hashing = result_of(context.market.passwords, &PasswordService::hash_password,
-                           client_key(request.client), chosen->password);
-  const auto hash = co_await std::move(hashing);
-  if (!hash) co_return problem(hash.error());
-  auto updating = update_account(context, account, Account::Change::set_password, *hash);
-  const auto updated = co_await std::move(updating);
+      co_await validate_sign_up(as_credentials(body, "password"), context.options.validation);
+  const auto hash =
+      co_await context.market.passwords.hash_password(client_key(request.client), chosen.password);
+  const auto updated =
+      co_await attempt(update_account(context, account, Account::Change::set_password, hash));
   if (!updated && std::holds_alternative<Rejection>(updated.error().why)) co_return overtaken;
   if (!updated) co_return problem(updated.error());
   context.sign_in_guard->succeeded(address_of(account).text, request.client);
@@ -53,21 +46,15 @@ asio::awaitable<Response> set_password(Context& context, const Request& request,
 }
 
 // POST /api/users/password {currentPassword, password}  ->  200 | 400 | 401 | 429
-asio::awaitable<Response> change(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  auto checking = require_password(context, request, *body, "currentPassword", *account);
-  const auto refusal = co_await std::move(checking);
-  if (refusal) co_return *refusal;
-  auto setting = set_password(context, request, *body, *account, not_authorized());
-  co_return co_await std::move(setting);
+Reply change(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
+  const auto account = co_await own_account(context, request);
+  co_await require_password(context, request, body, "currentPassword", account);
+  co_return co_await set_password(context, request, body, account, not_authorized());
 }
 
 // GET /api/users/password-reset  ->  200
-asio::awaitable<Response> offers_reset(Context& context, const Request&) {
+Reply offers_reset(Context& context, const Request&) {
   const bool available = context.options.sends_mail() && all_nodes_read_customer_records();
   auto text = json_of(
       [&](JsonWriter& json) { json.begin_object().field("available", available).end_object(); });
@@ -76,23 +63,21 @@ asio::awaitable<Response> offers_reset(Context& context, const Request&) {
 
 // POST /api/users/password-reset {email}  ->  202 | 400 | 409 | 429
 // The answer does not tell whether the account exists or has reached its limit.
-asio::awaitable<Response> request_reset(Context& context, const Request& request) {
+Reply request_reset(Context& context, const Request& request) {
   if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
     co_return too_many_requests(*wait_s);
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
+  const auto body = co_await customer_body(context, request);
   if (!context.options.sends_mail()) co_return mail_is_off();
   if (!all_nodes_read_customer_records())
     co_return problem(failed_with(Failure::unavailable).value());
-  const std::string address{trimmed(body->text("email").value_or(""))};
+  const std::string address{trimmed(body.text("email").value_or(""))};
   if (!is_email(address))
     co_return field_error(code::invalid_email, "Email must be valid", "email");
-  auto looking = account_by_address(context, address);
-  const auto account = co_await std::move(looking);
+  const auto account = co_await attempt(account_by_address(context, address));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (account) {
-    auto updating = update_account(context, *account, Account::Change::request_reset);
-    const auto updated = co_await std::move(updating);
+    const auto updated =
+        co_await attempt(update_account(context, *account, Account::Change::request_reset));
     if (!updated && !is(updated.error(), Rejection::not_found)) co_return problem(updated.error());
   }
   co_return json_response(202, "{}");
@@ -101,64 +86,47 @@ asio::awaitable<Response> request_reset(Context& context, const Request& request
 // POST /api/users/password-reset/complete {token, password}  ->  200 | 400 | 403 | 429
 // POST /api/users/confirmation/complete {token}  ->  the same
 // Either link proves that the user reads the address's mail.
-asio::awaitable<Response> follow_link(MailKind purpose, Context& context, const Request& request) {
+Reply follow_link(MailKind purpose, Context& context, const Request& request) {
   if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
     co_return too_many_requests(*wait_s);
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto looking = linked_account(context, *body, purpose);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  auto confirming = update_account(context, *account, Account::Change::confirm_address);
-  const auto confirmed = co_await std::move(confirming);
-  if (!confirmed) co_return problem(confirmed.error());
+  const auto body = co_await customer_body(context, request);
+  const auto account = co_await linked_account(context, body, purpose);
+  co_await update_account(context, account, Account::Change::confirm_address);
   if (purpose == MailKind::confirm_address) co_return json_response(200, "{}");
-  auto setting = set_password(context, request, *body, *account, link_is_invalid());
-  co_return co_await std::move(setting);
+  co_return co_await set_password(context, request, body, account, link_is_invalid());
 }
 
 // The first request has ended every session, so its repeat signs in with the new password.
-asio::awaitable<Response> sign_in_again(Context& context, const Request& request,
-                                        const JsonBody& body, UserId user) {
-  auto looking = account_by_id(context, std::move(user));
-  const auto account = co_await std::move(looking);
-  if (!account) co_return problem(account.error());
-  if (account->state.closed) co_return not_authorized();
-  auto checking = require_password(context, request, body, "password", *account);
-  const auto refusal = co_await std::move(checking);
-  if (refusal && refusal->status == 400)
+Reply sign_in_again(Context& context, const Request& request, const JsonBody& body, UserId user) {
+  const auto account = co_await account_by_id(context, std::move(user));
+  if (account.state.closed) co_return not_authorized();
+  const auto checked =
+      co_await attempt(require_password(context, request, body, "password", account));
+  if (!checked && checked.error().status == 400)
     co_return problem(rejected_as(Rejection::key_reused).value());
-  co_return refusal ? *refusal : begin_session(context, 200, account->state);
+  co_return checked ? begin_session(context, 200, account.state) : checked.error();
 }
 
-asio::awaitable<Response> replay_change(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
+Reply replay_change(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
   const auto session = context.claimed_session(request);
   if (!session) co_return not_authorized();
-  auto signing_in = sign_in_again(context, request, *body, session->user);
-  co_return co_await std::move(signing_in);
+  co_return co_await sign_in_again(context, request, body, session->user);
 }
 
-asio::awaitable<Response> replay_reset(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
+Reply replay_reset(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
   const auto link = read_link_token(context.options.auth.key, MailKind::reset_password,
-                                    body->text("token").value_or(""), context.market.now());
+                                    body.text("token").value_or(""), context.market.now());
   if (!link) co_return link_is_invalid();
-  auto signing_in = sign_in_again(context, request, *body, link->user);
-  co_return co_await std::move(signing_in);
+  co_return co_await sign_in_again(context, request, body, link->user);
 }
 
 // POST /api/users/confirmation  ->  202 | 401 | 409
-asio::awaitable<Response> request_confirmation(Context& context, const Request& request) {
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
+Reply request_confirmation(Context& context, const Request& request) {
+  const auto account = co_await own_account(context, request);
   if (!context.options.sends_mail()) co_return mail_is_off();
-  auto updating = update_account(context, *account, Account::Change::request_confirmation);
-  const auto updated = co_await std::move(updating);
-  if (!updated) co_return problem(updated.error());
+  co_await update_account(context, account, Account::Change::request_confirmation);
   co_return json_response(202, "{}");
 }
 

@@ -24,7 +24,6 @@
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/problem.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
@@ -51,23 +50,20 @@ struct SignInTry {
 };
 
 // Whether it is the password of the account that was found.
-asio::awaitable<Answered<bool>> verify_password(Market& market, std::shared_ptr<SignInTry> sign_in,
-                                                std::string password,
-                                                std::optional<std::string> hash) {
-  auto start = [&market, sign_in = std::move(sign_in), password = std::move(password),
-                hash = std::move(hash)](Callback<bool> done) mutable {
-    // Told on the worker, before it looks at the next one.
-    auto judge = [sign_in, exists = hash.has_value(), done = std::move(done)](Answered<bool> fits) {
-      const bool is_right = fits && *fits && exists;
-      if (is_right) sign_in->guard->succeeded(sign_in->address, sign_in->client);
-      if (fits && !is_right) sign_in->fail();
-      done(fits ? Answered<bool>{is_right} : std::move(fits));
-    };
-    market.passwords.verify_password(
-        client_key(sign_in->client), std::move(password), std::move(hash).value_or(std::string{}),
-        [sign_in] { return sign_in->may_go_on(); }, std::move(judge));
-  };
-  return answer_of<bool>(std::move(start));
+Task<bool> verify_password(Market& market, std::shared_ptr<SignInTry> sign_in, std::string password,
+                           std::optional<std::string> hash) {
+  const bool exists = hash.has_value();
+  std::function<bool()> is_wanted = [sign_in] { return sign_in->may_go_on(); };
+  const bool fits = co_await market.passwords.verify_password(
+      client_key(sign_in->client), std::move(password), std::move(hash).value_or(std::string{}),
+      std::move(is_wanted));
+  // This is no RouteTask, so that the worker counts the result before it looks at the next one.
+  const bool is_right = fits && exists;
+  if (is_right)
+    sign_in->guard->succeeded(sign_in->address, sign_in->client);
+  else
+    sign_in->fail();
+  co_return is_right;
 }
 
 // Today's name first, then the one that an older account may have.
@@ -86,31 +82,27 @@ std::vector<std::string> passwords_of(const Credentials& credentials) {
 }
 
 // The account that has one of the names; nullopt: there is none.
-asio::awaitable<Answered<std::optional<Account::State>>> known_account(Context& context,
-                                                                       std::vector<Email> names) {
+RouteTask<std::optional<Account::State>> known_account(Context& context, std::vector<Email> names) {
   for (const auto& name : names) {
-    auto looking = account_named(context, name);
-    const auto known = co_await std::move(looking);
+    const auto known = co_await attempt(account_named(context, name));
     if (known) co_return std::optional{known->state};
-    if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{known.error()};
+    if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
   }
   co_return std::optional<Account::State>{};
 }
 
 // An earlier request under the same key has made the account. Whoever knows its password, too, gets
 // the first answer; it is guessed at as slowly as anywhere.
-asio::awaitable<Response> sign_up_again(Context& context, const Request& request,
-                                        Credentials credentials, Account::State account) {
+Reply sign_up_again(Context& context, const Request& request, Credentials credentials,
+                    Account::State account) {
   const auto tried =
       std::make_shared<SignInTry>(SignInTry{context.sign_in_guard, credentials.account.text,
                                             request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  auto verifying =
-      verify_password(context.market, tried, credentials.password, account.password_hash);
-  const auto verified = co_await std::move(verifying);
-  if (!verified) co_return problem(verified.error());
+  const auto verified =
+      co_await verify_password(context.market, tried, credentials.password, account.password_hash);
   if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-  if (!*verified) co_return problem(Refusal{rejections::key_reused, 0, {}});
+  if (!verified) co_return problem(Refusal{rejections::key_reused, 0, {}});
   co_return begin_session(context, 201, account);
 }
 
@@ -129,104 +121,84 @@ MadeOnce sign_up_once(const Context& context, const Request& request,
 }
 
 // POST /api/users/signup {email, password}  ->  201 | 400 | 422 | 429 | 503
-asio::awaitable<Response> sign_up(Context& context, const Request& request) {
+Reply sign_up(Context& context, const Request& request) {
   Market& market = context.market;
   if (const auto wait_s = context.sign_ups.refuse(request.client, market.now()))
     co_return too_many_requests(*wait_s);
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  const auto credentials = validate_sign_up(*body, context.options.validation);
-  if (!credentials) co_return problem(credentials.error());
-  const auto key = key_where(context.options.keys_on_every_write, request,
-                             context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto credentials = co_await validate_sign_up(body, context.options.validation);
+  const auto key = co_await key_where(context.options.keys_on_every_write, request,
+                                      context.options.idempotency_key_length_max);
   const Refusal in_use{Rejection::email_in_use, 0, {}};
 
   // A taken address is refused before it costs a hash. The aggregate decides when two are as fast;
   // nobody makes an account under a former name any more.
-  auto looking = known_account(context, names_of(*credentials));
-  auto known = co_await std::move(looking);
-  if (!known) co_return problem(known.error());
-  if (*known && !*key) co_return problem(in_use);
+  auto known = co_await known_account(context, names_of(credentials));
+  if (known && !key) co_return problem(in_use);
 
   // Accounts have ids of the same form as everything else, in the slot of their stream.
-  const auto drawn = market.ids.new_order_id(slot_of_text(credentials->account.text));
-  const MadeOnce once = sign_up_once(context, request, *key, credentials->account);
-  auto claiming = result_of(usher::claim(market, once, drawn.bytes()));
-  const auto claim = co_await std::move(claiming);
-  if (!claim) co_return problem(claim.error());
-  const UserId user{OrderId{claim->id}.hex()};
+  const auto drawn = market.ids.new_order_id(slot_of_text(credentials.account.text));
+  const MadeOnce once = sign_up_once(context, request, key, credentials.account);
+  const auto claim = co_await usher::claim(market, once, drawn.bytes());
+  const UserId user{OrderId{claim.id}.hex()};
 
-  if (!*known) {
-    auto hashing = result_of(market.passwords, &PasswordService::hash_password,
-                             client_key(request.client), credentials->password);
-    const auto hash = co_await std::move(hashing);
-    if (!hash) co_return problem(hash.error());
-    Account::SignUp wanted{user, credentials->email, *hash};
+  if (!known) {
+    const auto hash =
+        co_await market.passwords.hash_password(client_key(request.client), credentials.password);
+    Account::SignUp wanted{user, credentials.email, hash};
     if (const Language language = language_of(request); !language.tag().empty())
       wanted.language = language.tag();
-    auto asking = result_of(open_account(context.call_by({}), credentials->account, wanted));
-    const auto account = co_await std::move(asking);
+    const auto account =
+        co_await attempt(open_account(context.call_by({}), credentials.account, wanted));
     if (account) {
-      context.sign_in_guard->succeeded(credentials->account.text, request.client);
+      context.sign_in_guard->succeeded(credentials.account.text, request.client);
       co_return begin_session(context, 201, *account->state);
     }
-    if (!*key || !is(account.error(), Rejection::email_in_use)) co_return problem(account.error());
-    auto looking_again = known_account(context, names_of(*credentials));
-    known = co_await std::move(looking_again);
-    if (!known) co_return problem(known.error());
+    if (!key || !is(account.error(), Rejection::email_in_use)) co_return problem(account.error());
+    known = co_await known_account(context, names_of(credentials));
   }
-  if (!*known || (*known)->user != user) co_return problem(in_use);
-  auto repeating = sign_up_again(context, request, *credentials, **std::move(known));
-  co_return co_await std::move(repeating);
+  if (!known || known->user != user) co_return problem(in_use);
+  co_return co_await sign_up_again(context, request, credentials, *std::move(known));
 }
 
 // The one account that a sign-in is for. Release 0.1.0 kept non-ASCII spellings of an address
 // apart, so an account stored under the typed spelling takes precedence over the normalized name.
-asio::awaitable<Answered<Email>> sign_in_name(Context& context, const Credentials& credentials) {
+RouteTask<Email> sign_in_name(Context& context, const Credentials& credentials) {
   if (credentials.former_account == credentials.account) co_return credentials.account;
-  auto looking = account_named(context, credentials.former_account);
-  const auto former = co_await std::move(looking);
+  const auto former = co_await attempt(account_named(context, credentials.former_account));
   if (former) co_return credentials.former_account;
   if (is(former.error(), Rejection::not_found)) co_return credentials.account;
-  co_return tl::unexpected{former.error()};
+  co_return tl::unexpected{problem(former.error())};
 }
 
 // POST /api/users/signin {email, password}  ->  200 | 400 | 429 | 503
-asio::awaitable<Response> sign_in(Context& context, const Request& request) {
+Reply sign_in(Context& context, const Request& request) {
   Market& market = context.market;
   if (const auto wait_s = context.sign_ins.refuse(request.client, market.now()))
     co_return too_many_requests(*wait_s);
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  const auto credentials = validate_sign_in(*body);
-  if (!credentials) co_return problem(credentials.error());
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto credentials = co_await validate_sign_in(body);
 
-  auto naming = sign_in_name(context, *credentials);
-  const auto name = co_await std::move(naming);
-  if (!name) co_return problem(name.error());
+  const auto name = co_await sign_in_name(context, credentials);
 
   // How many hashes are made follows from what was typed, whatever accounts there are: the time
   // tells nobody which addresses are known. Against an empty hash it takes as long.
-  const auto passwords = passwords_of(*credentials);
+  const auto passwords = passwords_of(credentials);
   const auto tried = std::make_shared<SignInTry>(
-      SignInTry{context.sign_in_guard, name->text, request.client, context.services.steady_now_ms});
+      SignInTry{context.sign_in_guard, name.text, request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  auto looking = account_named(context, *name);
-  const auto account = co_await std::move(looking);
+  const auto account = co_await attempt(account_named(context, name));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   for (const auto& password : passwords) {
     auto hash = account ? std::optional{account->state.password_hash} : std::nullopt;
-    auto verifying = verify_password(market, tried, password, std::move(hash));
-    const auto verified = co_await std::move(verifying);
-    if (!verified) co_return problem(verified.error());
+    const auto verified = co_await verify_password(market, tried, password, std::move(hash));
     if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-    if (!*verified) continue;
+    if (!verified) continue;
     // Nobody waits for this, because the next sign-in tries again.
     if (const Language language = language_of(request);
         !account->state.language && !language.tag().empty())
-      market.accounts.ask(account->id, Account::SetLanguage{language.tag()}, context.ask_options(),
-                          [](const auto&) {});
+      market.accounts.ask(account->id, Account::SetLanguage{language.tag()}, context.ask_options())
+          .start([](const auto&) {});
     co_return begin_session(context, 200, account->state);
   }
   co_return error_response(400, code::invalid_credentials, "Invalid credentials");
@@ -235,28 +207,20 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
 // POST /api/users/signout  ->  200 | 503
 // Ends all sessions of the account. When that could not be recorded the cookie stays, too: a client
 // that lost it could not try again.
-asio::awaitable<Response> sign_out(Context& context, const Request& request) {
-  auto asking_who = current_session(context, request);
-  auto session = co_await std::move(asking_who);
-  if (!session) co_return problem(session.error());
-  if (*session) {
-    auto ending = end_sessions(context, **std::move(session));
-    const auto ended = co_await std::move(ending);
-    if (!ended) co_return problem(ended.error());
-  }
+Reply sign_out(Context& context, const Request& request) {
+  auto session = co_await current_session(context, request);
+  if (session) co_await end_sessions(context, *std::move(session));
   auto response = json_response(200, "{}");
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;
 }
 
 // GET /api/users/currentuser  ->  200 | 503
-asio::awaitable<Response> get_current_user(Context& context, const Request& request) {
-  auto asking_who = current_session(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return problem(session.error());
+Reply get_current_user(Context& context, const Request& request) {
+  const auto session = co_await current_session(context, request);
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            json.begin_object();
-                           json.key("currentUser").raw(current_user_json(*session));
+                           json.key("currentUser").raw(current_user_json(session));
                            json.end_object();
                          }));
 }
@@ -281,24 +245,20 @@ Response begin_session(const Context& context, int status, const Account::State&
   return response;
 }
 
-asio::awaitable<std::optional<Response>> refuse_wrong_password(Context& context,
-                                                               const Request& request, Email name,
-                                                               std::string hash, Credentials typed,
-                                                               std::string field) {
+RouteTask<> refuse_wrong_password(Context& context, const Request& request, Email name,
+                                  std::string hash, Credentials typed, std::string field) {
   const auto tried = std::make_shared<SignInTry>(
       SignInTry{context.sign_in_guard, name.text, request.client, context.services.steady_now_ms});
-  if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
+  if (!tried->may_go_on()) co_return tl::unexpected{too_many_requests(*tried->pause_s)};
   const auto passwords = passwords_of(typed);
   for (const auto& password : passwords) {
-    auto verifying = verify_password(context.market, tried, password, hash);
-    const auto verified = co_await std::move(verifying);
-    if (!verified) co_return problem(verified.error());
-    if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-    if (*verified) co_return std::nullopt;
+    const auto verified = co_await verify_password(context.market, tried, password, hash);
+    if (tried->pause_s) co_return tl::unexpected{too_many_requests(*tried->pause_s)};
+    if (verified) co_return {};
   }
   Complaints complaints;
   complaints.push_back({code::invalid_credentials, "The password is wrong", std::move(field)});
-  co_return problem(std::move(complaints));
+  co_return tl::unexpected{problem(std::move(complaints))};
 }
 
 void add_user_routes(Routes& routes) {

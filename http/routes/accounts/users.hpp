@@ -1,7 +1,6 @@
 // The parts of signing in that other account routes share.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "http/routes/context.hpp"
@@ -9,9 +8,8 @@
 namespace usher::http {
 
 // Failures count as failed sign-ins. `field` is named in the error.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_wrong_password(
-    Context& context, const Request& request, Email name, std::string hash, Credentials typed,
-    std::string field);
+RouteTask<> refuse_wrong_password(Context& context, const Request& request, Email name,
+                                  std::string hash, Credentials typed, std::string field);
 
 // Sets the session cookie, unless the account is blocked.
 [[nodiscard]] Response begin_session(const Context& context, int status,

@@ -1,10 +1,6 @@
 #include "http/routes/admission/access.hpp"
 
 #include <array>
-#include <asio/steady_timer.hpp>
-#include <asio/this_coro.hpp>
-#include <asio/use_awaitable.hpp>
-#include <chrono>
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/codec.hpp"
@@ -19,57 +15,36 @@
 
 namespace usher::http {
 
-asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(Context& context, TicketId id,
-                                                     Ticket::Command command,
-                                                     std::optional<Version> if_version) {
-  auto start = [&context, id, command = std::move(command),
-                if_version](Callback<Seen<Ticket>> done) mutable {
-    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-    context.market.tickets.ask(id, std::move(command), {context.deadline(), if_version},
-                               std::move(done));
-  };
-  return answer_of<Seen<Ticket>>(std::move(start));
+Task<Seen<Ticket>> amend_ticket(Context& context, TicketId id, Ticket::Command command,
+                                std::optional<Version> if_version) {
+  if (!all_nodes_read_payment_terms())
+    return answered<Seen<Ticket>>(failed_with(Failure::unavailable));
+  return context.market.tickets.ask(id, std::move(command), {context.deadline(), if_version});
 }
 
-asio::awaitable<tl::expected<Seen<Ticket>, Response>> amend_as_asked(Context& context,
-                                                                     const Request& request,
-                                                                     TicketId id,
-                                                                     Ticket::Command command) {
-  auto judging = required_version<Ticket>(context, request, context.market.tickets, id);
-  const auto version = co_await std::move(judging);
-  if (!version) co_return tl::unexpected{version.error()};
-  auto asking = amend_ticket(context, id, std::move(command), *version);
-  const auto ticket = co_await std::move(asking);
-  if (!ticket) co_return tl::unexpected{problem(ticket.error())};
-  co_return *ticket;
+RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request, TicketId id,
+                                       Ticket::Command command) {
+  const auto version =
+      co_await required_version<Ticket>(context, request, context.market.tickets, id);
+  co_return co_await amend_ticket(context, id, std::move(command), version);
 }
 
-asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool may_be_cached) {
-  return result_of(context.market.admission.keys(), &KeyRing::get, may_be_cached,
-                   context.deadline());
+Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached) {
+  return context.market.admission.keys().get(may_be_cached, context.deadline());
 }
 
-asio::awaitable<Answered<Seen<TicketKeys>>> signing_keys(Context& context) {
-  return result_of(context.market.admission.keys(), &KeyRing::get, /*may_be_cached=*/true,
-                   context.deadline());
+Task<Seen<TicketKeys>> signing_keys(Context& context) {
+  return context.market.admission.keys().get(/*may_be_cached=*/true, context.deadline());
 }
 
-asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, TicketSelection selection,
-                                                        PageRequest page) {
-  return result_of(context.market.admission, &AdmissionService::tickets, std::move(selection),
-                   std::move(page));
-}
-
-asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(Context& context,
-                                                                        const JsonBody& body) {
+RouteTask<Seen<Account>> account_named_in(Context& context, const JsonBody& body) {
   const std::string email = body.text("email").value_or("");
   Complaints complaints{{code::invalid_email, "Email must be valid", "email"}};
   if (!is_email(email)) co_return tl::unexpected{problem(complaints)};
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
-    auto reading = account_named(context, name);
-    const auto account = co_await std::move(reading);
+    const auto account = co_await attempt(account_named(context, name));
     if (account && account->state.is_active())
       co_return Seen<Account>{account->version,
                               std::make_shared<const Account::State>(account->state)};
@@ -80,11 +55,7 @@ asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(Context&
   co_return tl::unexpected{problem(complaints)};
 }
 
-asio::awaitable<void> outlast_admission_caches() {
-  const auto executor = co_await asio::this_coro::executor;
-  asio::steady_timer timer{executor, std::chrono::milliseconds{AdmissionService::lag_ms_max}};
-  co_await timer.async_wait(asio::use_awaitable);
-}
+RouteTask<> outlast_admission_caches() { return pause_for(AdmissionService::lag_ms_max); }
 
 tl::expected<JsonBody, BodyError> parse_admission_body(const Context& context,
                                                        const Request& request) {

@@ -10,27 +10,21 @@
 #include "base/json_writer.hpp"
 #include "http/front/json_body.hpp"
 #include "http/routes/context.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
 // For commands that nodes of an older version do not know.
-[[nodiscard]] asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(
-    Context& context, TicketId id, Ticket::Command command, std::optional<Version> if_version = {});
+Task<Seen<Ticket>> amend_ticket(Context& context, TicketId id, Ticket::Command command,
+                                std::optional<Version> if_version = {});
 // The same under the request's If-Match.
-[[nodiscard]] asio::awaitable<tl::expected<Seen<Ticket>, Response>> amend_as_asked(
-    Context& context, const Request& request, TicketId id, Ticket::Command command);
-[[nodiscard]] asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context,
-                                                                      bool may_be_cached = true);
-[[nodiscard]] asio::awaitable<Answered<Seen<TicketKeys>>> signing_keys(Context& context);
-[[nodiscard]] asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context,
-                                                                      TicketSelection selection,
-                                                                      PageRequest page);
+RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request, TicketId id,
+                                       Ticket::Command command);
+Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached = true);
+Task<Seen<TicketKeys>> signing_keys(Context& context);
 // The active account with the body's `email`; otherwise 400 or 503.
-[[nodiscard]] asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(
-    Context& context, const JsonBody& body);
-// Returns once no node can still use what it cached before the call.
-[[nodiscard]] asio::awaitable<void> outlast_admission_caches();
+RouteTask<Seen<Account>> account_named_in(Context& context, const JsonBody& body);
+// Ends once no node can still use what it cached before the call.
+RouteTask<> outlast_admission_caches();
 
 [[nodiscard]] tl::expected<JsonBody, BodyError> parse_admission_body(const Context& context,
                                                                      const Request& request);

@@ -28,22 +28,17 @@ constexpr DurationMs scan_age_ms_max = DurationMs{30} * 86'400'000;
 constexpr std::size_t looked_up_max = 200;  // newest orders, and newest received tickets
 
 // The seller's or a member's session counts as a link without a label or a show.
-asio::awaitable<tl::expected<StaffLink, Response>> link_of(Context& context,
-                                                           const Request& request) {
+RouteTask<StaffLink> link_of(Context& context, const Request& request) {
   const std::string token{bearer_token(request).value_or("")};
   if (door_staff_in(token)) {
-    auto reading = result_of(context.market.admission, &AdmissionService::staff_link, token,
-                             context.deadline());
-    auto link = co_await std::move(reading);
+    auto link = co_await attempt(context.market.admission.staff_link(token, context.deadline()));
     if (link) co_return *std::move(link);
     if (!is(link.error(), Rejection::not_found)) co_return tl::unexpected{problem(link.error())};
     co_return tl::unexpected{error_response(401, "This staff link is revoked or incomplete")};
   }
-  auto asking_who = seller_for(context, request, Action::admit);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return tl::unexpected{seller.error()};
+  const auto seller = co_await seller_for(context, request, Action::admit);
   StaffLink link;
-  link.staff.seller = *seller;
+  link.staff.seller = seller;
   co_return link;
 }
 
@@ -95,38 +90,35 @@ tl::expected<Attempt, Response> attempt_in(Context& context, const JsonBody& bod
   return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
 }
 
-asio::awaitable<tl::expected<Attempt, Response>> read_attempt(Context& context,
-                                                              const Request& request) {
-  const auto body = parse_admission_body(context, request);
-  if (!body) co_return tl::unexpected{problem(body.error())};
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return tl::unexpected{link.error()};
-  auto attempt = attempt_in(context, *body, *link);
-  if (attempt) attempt->has_scan_id = !body->text("scanId").value_or("").empty();
+RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
+  const auto body = co_await parse_admission_body(context, request);
+  const auto link = co_await link_of(context, request);
+  auto attempt = co_await attempt_in(context, body, link);
+  attempt.has_scan_id = !body.text("scanId").value_or("").empty();
   co_return attempt;
 }
 
-std::optional<Response> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
-  if (!key) return error_response(400, code::code_foreign, "This shop did not issue this code");
+RouteTask<> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
+  if (!key)
+    co_return tl::unexpected{
+        error_response(400, code::code_foreign, "This shop did not issue this code")};
   if (!scanned.is_signed_by(*key))
-    return error_response(400, code::code_forged, "The code's signature is not valid");
+    co_return tl::unexpected{
+        error_response(400, code::code_forged, "The code's signature is not valid")};
   if (key->revoked)
-    return error_response(410, code::code_key_revoked,
-                          "The code's signing key was revoked. The holder gets a new code by "
-                          "opening the ticket again");
-  return std::nullopt;
+    co_return tl::unexpected{
+        error_response(410, code::code_key_revoked,
+                       "The code's signing key was revoked. The holder gets a new code by "
+                       "opening the ticket again")};
+  co_return {};
 }
 
 // A scan that comes after another one does not admit.
-asio::awaitable<Response> verdict(Context& context, TicketId id, const Ticket::State& ticket,
-                                  bool admits) {
-  auto reading = ticket_keys(context);
-  const auto keys = co_await std::move(reading);
+Reply verdict(Context& context, TicketId id, const Ticket::State& ticket, bool admits) {
+  const auto keys = co_await attempt(ticket_keys(context));
   if (!keys) co_return problem(failed_with(Failure::unknown).value());
   std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
-  auto dating = read_occasions(context, std::move(wanted));
-  const Occasions shows = co_await std::move(dating);
+  const Occasions shows = co_await read_occasions(context, std::move(wanted));
   auto body = json_of([&](JsonWriter& json) {
     json.begin_object();
     if (!admits) {
@@ -146,9 +138,9 @@ Response refused_at_door(const Refusal& refusal) {
 }
 
 // The seller's staff learn which show the ticket is for, so that they can tell its holder.
-asio::awaitable<Response> at_wrong_door(Context& context, TicketId id, UserId seller) {
-  auto reading = result_of(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
-  const auto show = co_await std::move(reading);
+Reply at_wrong_door(Context& context, TicketId id, UserId seller) {
+  const auto show =
+      co_await attempt(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
   if (!show) co_return problem(rejected_as(Rejection::wrong_door).value());
   const Occasion& right = show->occasion;
   std::string message = "The ticket is for another show: " + right.title + ", " +
@@ -157,145 +149,104 @@ asio::awaitable<Response> at_wrong_door(Context& context, TicketId id, UserId se
   co_return error_response(403, code::wrong_door, message);
 }
 
-asio::awaitable<Response> replay_check_in(Context& context, const Request& request) {
-  auto parsing = read_attempt(context, request);
-  const auto attempt = co_await std::move(parsing);
-  if (!attempt) co_return attempt.error();
-  auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
-  const auto found = co_await std::move(reading);
+Reply replay_check_in(Context& context, const Request& request) {
+  const auto asked = co_await read_attempt(context, request);
+  const auto found = co_await attempt(context.market.tickets.get(asked.ticket, context.deadline()));
   if (!found) co_return refused_at_door(found.error());
-  auto answering = verdict(context, attempt->ticket, *found->state, /*admits=*/true);
-  co_return co_await std::move(answering);
+  co_return co_await verdict(context, asked.ticket, *found->state, /*admits=*/true);
 }
 
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
-asio::awaitable<Response> check_in(Context& context, const Request& request) {
-  auto parsing = read_attempt(context, request);
-  auto attempt = co_await std::move(parsing);
-  if (!attempt) co_return attempt.error();
-  if (!attempt->has_scan_id && request.headers.find("Idempotency-Key")) {
-    auto claiming = attempt_of(context, request);
-    const auto claimed = co_await std::move(claiming);
-    if (!claimed) co_return claimed.error();
-    attempt->scan.id = ScanId{claimed->id};
+Reply check_in(Context& context, const Request& request) {
+  auto asked = co_await read_attempt(context, request);
+  if (!asked.has_scan_id && request.headers.find("Idempotency-Key")) {
+    const auto claimed = co_await attempt_of(context, request);
+    asked.scan.id = ScanId{claimed.id};
   }
-  if (attempt->scanned) {
-    auto reading = ticket_keys(context);
-    auto keys = co_await std::move(reading);
-    if (keys && !keys->state->find(attempt->scanned->key)) {  // it may be newer than the cache
-      auto rereading = ticket_keys(context, /*may_be_cached=*/false);
-      keys = co_await std::move(rereading);
-    }
-    if (!keys) co_return problem(keys.error());
-    auto refusal = refuse_signature(*attempt->scanned, keys->state->find(attempt->scanned->key));
-    if (refusal) co_return *std::move(refusal);
-  } else if (!attempt->code_id) {
-    auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
-    const auto found = co_await std::move(reading);
+  if (asked.scanned) {
+    auto keys = co_await ticket_keys(context);
+    if (!keys.state->find(asked.scanned->key))  // it may be newer than the cache
+      keys = co_await ticket_keys(context, /*may_be_cached=*/false);
+    co_await refuse_signature(*asked.scanned, keys.state->find(asked.scanned->key));
+  } else if (!asked.code_id) {
+    const auto found =
+        co_await attempt(context.market.tickets.get(asked.ticket, context.deadline()));
     if (!found) co_return refused_at_door(found.error());
-    attempt->code_id = found->state->valid_code().value_or(CodeId{});
+    asked.code_id = found->state->valid_code().value_or(CodeId{});
   }
-  Ticket::CheckIn command{attempt->staff, *attempt->code_id, attempt->scan};
-  auto asking = amend_ticket(context, attempt->ticket, std::move(command));
-  const auto ticket = co_await std::move(asking);
-  if (!ticket && is(ticket.error(), Rejection::wrong_door)) {
-    auto explaining = at_wrong_door(context, attempt->ticket, attempt->staff.seller);
-    co_return co_await std::move(explaining);
-  }
+  Ticket::CheckIn command{asked.staff, *asked.code_id, asked.scan};
+  const auto ticket = co_await attempt(amend_ticket(context, asked.ticket, std::move(command)));
+  if (!ticket && is(ticket.error(), Rejection::wrong_door))
+    co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller);
   if (!ticket) co_return refused_at_door(ticket.error());
-  auto answering = verdict(context, attempt->ticket, *ticket->state,
-                           ticket->state->admission.value().id == attempt->scan.id);
-  co_return co_await std::move(answering);
+  co_return co_await verdict(context, asked.ticket, *ticket->state,
+                             ticket->state->admission.value().id == asked.scan.id);
 }
 
 // DELETE /api/check-ins/:id?scanId  ->  204 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> undo(Context& context, const Request& request) {
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return link.error();
-  const auto scan = optional_id<ScanId>(request.query_param("scanId"), "scanId");
-  if (!scan) co_return scan.error();
+Reply undo(Context& context, const Request& request) {
+  const auto link = co_await link_of(context, request);
+  const auto scan = co_await optional_id<ScanId>(request.query_param("scanId"), "scanId");
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const Ticket::UndoCheckIn command{link->staff, *scan};
-  auto judging = required_version<Ticket>(context, request, context.market.tickets, *id);
-  const auto version = co_await std::move(judging);
-  if (!version) co_return version.error();
-  auto asking =
-      result_of(undo_admission(context.call_by(link->staff.seller), *id, command, *version));
-  const auto ticket = co_await std::move(asking);
+  const Ticket::UndoCheckIn command{link.staff, scan};
+  const auto version =
+      co_await required_version<Ticket>(context, request, context.market.tickets, *id);
+  const auto ticket =
+      co_await attempt(undo_admission(context.call_by(link.staff.seller), *id, command, version));
   if (!ticket && is(ticket.error(), Rejection::not_found))
     co_return refused_at_door(ticket.error());
   co_return ticket ? no_content() : problem(ticket.error());
 }
 
 // The list of one show leaves its facts out of the rows.
-asio::awaitable<Response> list_for(Context& context, const Ticket::Staff& staff,
-                                   std::vector<TicketRow> rows, bool names_shows) {
+Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketRow> rows,
+               bool names_shows) {
   std::erase_if(rows, [&](const TicketRow& row) { return !row.state.is_checked_by(staff); });
   if (rows.empty()) co_return private_json(200, "[]");
-  auto reading = ticket_keys(context);
-  const auto keys = co_await std::move(reading);
-  if (!keys) co_return problem(keys.error());
+  const auto keys = co_await ticket_keys(context);
   Occasions shows;
-  if (names_shows) {
-    auto dating = occasions_for(context, rows);
-    shows = co_await std::move(dating);
-  }
+  if (names_shows) shows = co_await occasions_for(context, rows);
   const auto write_row = [&](JsonWriter& json, const TicketRow& row) {
-    write_door_ticket(json.begin_object(), row.id, row.state, *keys->state, shows);
+    write_door_ticket(json.begin_object(), row.id, row.state, *keys.state, shows);
     json.end_object();
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
 }
 
 // GET /api/door/lists/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
-asio::awaitable<Response> list_tickets(Context& context, const Request& request) {
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return link.error();
+Reply list_tickets(Context& context, const Request& request) {
+  const auto link = co_await link_of(context, request);
   const std::string name{request.path_param("id")};
-  const TicketSelection selection{TicketSelection::Kind::sold_by, link->staff.seller,
+  const TicketSelection selection{TicketSelection::Kind::sold_by, link.staff.seller,
                                   ShowId::parse(name)};
   if (!selection.show && name != "standalone") co_return not_found();
-  if (link->staff.show && link->staff.show != selection.show) co_return not_authorized();
-  if (selection.show && !link->staff.show) {
-    auto reading = result_of(
-        show_summary_for(context.call_by(selection.user), Action::admit, *selection.show));
-    const auto show = co_await std::move(reading);
-    if (!show) co_return problem(show.error());
-  }
+  if (link.staff.show && link.staff.show != selection.show) co_return not_authorized();
+  if (selection.show && !link.staff.show)
+    co_await show_summary_for(context.call_by(selection.user), Action::admit, *selection.show);
   const std::string path = "/api/door/lists/" + name;
   const auto scope = scope_of(context.history(), request, path, selection.user.text);
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto listing = sold_tickets(context, selection, *wanted);
-  auto page = co_await std::move(listing);
+  auto page = co_await attempt(context.market.admission.tickets(selection, *wanted));
   if (!page) co_return list_problem(page.error());
-  auto rendering = list_for(context, link->staff, std::move(page->rows), /*names_shows=*/false);
-  auto response = co_await std::move(rendering);
-  if (response.status == 200)
-    add_next_link(response, request, path, scope, page->next, context.options.pages);
+  auto response =
+      co_await list_for(context, link.staff, std::move(page->rows), /*names_shows=*/false);
+  add_next_link(response, request, path, scope, page->next, context.options.pages);
   co_return response;
 }
 
 // POST /api/door/look-up {email}  ->  200 | 400 | 401 | 503. A POST keeps the address out of logs.
-asio::awaitable<Response> look_up(Context& context, const Request& request) {
-  const auto body = parse_admission_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return link.error();
-  auto finding = account_named_in(context, *body);
-  const auto user = co_await std::move(finding);
+Reply look_up(Context& context, const Request& request) {
+  const auto body = co_await parse_admission_body(context, request);
+  const auto link = co_await link_of(context, request);
+  const auto user = co_await attempt(account_named_in(context, body));
   // An unknown address looks like one without tickets.
   if (!user && user.error().status != 400) co_return user.error();
-  auto searching = result_of(guests_with(context.call_by({}), link->staff.seller,
-                                         body->text("email").value_or(""), link->staff.show));
-  const auto guests = co_await std::move(searching);
-  if (!guests) co_return problem(guests.error());
+  const auto guests = co_await guests_with(context.call_by({}), link.staff.seller,
+                                           body.text("email").value_or(""), link.staff.show);
   std::vector<TicketSelection> selections;
-  for (const UserId& guest : *guests)
+  for (const UserId& guest : guests)
     selections.push_back({TicketSelection::Kind::bought_by, guest});
   if (user) {
     selections.push_back({TicketSelection::Kind::bought_by, user->state->user});
@@ -304,13 +255,10 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   std::vector<TicketRow> rows;
   const PageRequest newest{looked_up_max, {}, client_key(request.client)};
   for (const TicketSelection& selection : selections) {
-    auto listing = sold_tickets(context, selection, newest);
-    const auto page = co_await std::move(listing);
-    if (!page) co_return problem(page.error());
-    rows.insert(rows.end(), page->rows.begin(), page->rows.end());
+    const auto page = co_await context.market.admission.tickets(selection, newest);
+    rows.insert(rows.end(), page.rows.begin(), page.rows.end());
   }
-  auto rendering = list_for(context, link->staff, std::move(rows), /*names_shows=*/true);
-  co_return co_await std::move(rendering);
+  co_return co_await list_for(context, link.staff, std::move(rows), /*names_shows=*/true);
 }
 
 }  // namespace

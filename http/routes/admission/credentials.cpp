@@ -35,45 +35,36 @@ Response key_set(int status, const TicketKeys::State& ring) {
 }
 
 // GET /api/ticket-keys  ->  200 | 503
-asio::awaitable<Response> list_keys(Context& context, const Request&) {
-  auto reading = ticket_keys(context);
-  const auto keys = co_await std::move(reading);
-  if (!keys) co_return problem(keys.error());
-  co_return key_set(200, *keys->state);
+Reply list_keys(Context& context, const Request&) {
+  const auto keys = co_await ticket_keys(context);
+  co_return key_set(200, *keys.state);
 }
 
-asio::awaitable<Response> change_keys(Context& context, TicketKeys::Command command, int status) {
-  auto asking =
-      result_of(context.market.admission.keys(), &KeyRing::change, command, context.deadline());
-  const auto keys = co_await std::move(asking);
-  if (!keys) co_return problem(keys.error());
+Reply change_keys(Context& context, TicketKeys::Command command, int status) {
+  const auto keys = co_await context.market.admission.keys().change(command, context.deadline());
   co_await outlast_admission_caches();
-  co_return key_set(status, *keys->state);
+  co_return key_set(status, *keys.state);
 }
 
 // POST /api/admin/ticket-keys  ->  201 | 401 | 409 | 503
-asio::awaitable<Response> add_key(Context& context, const Request& request) {
+Reply add_key(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
+  const auto attempt = co_await attempt_of(context, request);
   std::array<std::uint8_t, 32> seed{};
-  std::copy_n(attempt->secret.begin(), seed.size(), seed.begin());
+  std::copy_n(attempt.secret.begin(), seed.size(), seed.begin());
   TicketKeys::Add add{signing_key_from(seed)};
   add.key.signs_from = context.market.now() + AdmissionService::lag_ms_max;
-  auto changing = change_keys(context, add, 201);
-  co_return co_await std::move(changing);
+  co_return co_await change_keys(context, add, 201);
 }
 
 // DELETE /api/admin/ticket-keys/:id  ->  200 | 401 | 404 | 409 | 503
-asio::awaitable<Response> revoke_key(Context& context, const Request& request) {
+Reply revoke_key(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   TicketKeys::Revoke revoke;
   const auto number = from_hex(request.path_param("id"));
   if (!number || number->size() != revoke.number.size()) co_return not_found();
   std::copy_n(number->begin(), revoke.number.size(), revoke.number.begin());
-  auto changing = change_keys(context, revoke, 200);
-  co_return co_await std::move(changing);
+  co_return co_await change_keys(context, revoke, 200);
 }
 
 void write_link(JsonWriter& json, const StaffLink& link, const std::string& token = {}) {
@@ -89,13 +80,9 @@ void write_link(JsonWriter& json, const StaffLink& link, const std::string& toke
 }
 
 // GET /api/staff-links  ->  200 | 401 | 503
-asio::awaitable<Response> list_links(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::manage_staff_links);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  auto reading =
-      result_of(context.market.admission, &AdmissionService::staff, *seller, context.deadline());
-  const auto staff = co_await std::move(reading);
+Reply list_links(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
+  const auto staff = co_await attempt(context.market.admission.staff(seller, context.deadline()));
   if (!staff && is(staff.error(), Rejection::not_found)) co_return private_json(200, "[]");
   if (!staff) co_return problem(staff.error());
   std::string body;
@@ -105,56 +92,39 @@ asio::awaitable<Response> list_links(Context& context, const Request& request) {
 }
 
 // POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> add_link(bool is_replay, Context& context, const Request& request) {
-  const auto body = parse_admission_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::manage_staff_links);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto label = door_label_in(*body, "label");
-  if (!label) co_return label.error();
-  const auto show_id = optional_id<ShowId>(*body, "showId");
-  if (!show_id) co_return show_id.error();
-  if (*show_id) {
-    auto reading = result_of(show_summary_for(context.call_by(*seller), Action::admit, **show_id));
-    const auto show = co_await std::move(reading);
-    if (!show) co_return problem(show.error());
-  }
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  const Ticket::Staff wanted{*seller, *show_id};
+Reply add_link(bool is_replay, Context& context, const Request& request) {
+  const auto body = co_await parse_admission_body(context, request);
+  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
+  const auto label = co_await door_label_in(body, "label");
+  const auto show_id = co_await optional_id<ShowId>(body, "showId");
+  if (show_id) co_await show_summary_for(context.call_by(seller), Action::admit, *show_id);
+  const auto attempt = co_await attempt_of(context, request);
+  const Ticket::Staff wanted{seller, show_id};
   const DoorStaffId record = record_for(wanted);
-  std::string token = staff_token(record, attempt->secret);
-  const StaffLink granted{.id = StaffLinkId{attempt->id},
-                          .label = *label,
+  std::string token = staff_token(record, attempt.secret);
+  const StaffLink granted{.id = StaffLinkId{attempt.id},
+                          .label = label,
                           .staff = wanted,
                           .digest = staff_token_digest(token),
                           .created_at = context.market.now()};
-  auto asking = is_replay ? result_of(context.market.admission, &AdmissionService::staff, *seller,
-                                      context.deadline())
-                          : result_of(grant_staff_link(context.call_by(*seller), record, granted));
+  auto asking = is_replay ? context.market.admission.staff(seller, context.deadline())
+                          : grant_staff_link(context.call_by(seller), record, granted);
   const auto staff = co_await std::move(asking);
-  if (!staff) co_return problem(staff.error());
-  for (const StaffLink& link : staff->state->links) {
+  for (const StaffLink& link : staff.state->links) {
     if (link.id != granted.id) continue;
     // The first request came before the cluster's upgrade.
-    if (link.digest != granted.digest) token = staff_token(door_staff_of(*seller), attempt->secret);
+    if (link.digest != granted.digest) token = staff_token(door_staff_of(seller), attempt.secret);
     co_return private_json(201, json_of([&](JsonWriter& json) { write_link(json, link, token); }));
   }
   co_return error_response(404, "The link that this request created has been revoked");
 }
 
 // DELETE /api/staff-links/:id  ->  204 | 401 | 404 | 503
-asio::awaitable<Response> revoke_link(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::manage_staff_links);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply revoke_link(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
   const auto id = StaffLinkId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = result_of(revoke_staff_link(context.call_by(*seller), *seller, *id));
-  const auto staff = co_await std::move(asking);
-  if (!staff) co_return problem(staff.error());
+  co_await revoke_staff_link(context.call_by(seller), seller, *id);
   co_await outlast_admission_caches();
   co_return no_content();
 }

@@ -15,7 +15,6 @@
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/occasion_view.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/sale_view.hpp"
 
 namespace usher::http {
@@ -38,45 +37,33 @@ void write_found(JsonWriter& json, const OrderRow& row, const Addresses& address
   json.end_object();
 }
 
-asio::awaitable<Response> found_orders(Context& context, const Request& request, UserId seller) {
-  const auto wanted = read_order_search(request.body);
-  if (!wanted) co_return problem(wanted.error());
+Reply found_orders(Context& context, const Request& request, UserId seller) {
+  const auto wanted = co_await read_order_search(request.body);
   const Invocation call = context.call_by({});
-  auto searching = result_of(search_orders(call, seller, wanted->text, wanted->show));
-  const auto rows = co_await std::move(searching);
-  if (!rows) co_return problem(rows.error());
+  const auto rows = co_await search_orders(call, seller, wanted.text, wanted.show);
   std::set<UserId> buyers;
-  for (const OrderRow& row : *rows) buyers.insert(row.state.buyer);
-  auto addressing = result_of(addresses_of(call, std::move(buyers)));
-  const auto addresses = co_await std::move(addressing);
-  if (!addresses) co_return problem(addresses.error());
-  auto dating = occasions_for(context, *rows);
-  const Occasions shows = co_await std::move(dating);
+  for (const OrderRow& row : rows) buyers.insert(row.state.buyer);
+  const auto addresses = co_await addresses_of(call, std::move(buyers));
+  const Occasions shows = co_await occasions_for(context, rows);
   const auto write = [&](JsonWriter& json, const OrderRow& row) {
-    write_found(json, row, *addresses, shows, context.options.currency());
+    write_found(json, row, addresses, shows, context.options.currency());
   };
-  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(*rows, write); }));
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write); }));
 }
 
 // POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
 // It changes nothing. It is a POST so that no name or address is in a log.
-asio::awaitable<Response> search(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::view_sale);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  auto searching = found_orders(context, request, *seller);
-  co_return co_await std::move(searching);
+Reply search(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto seller = co_await seller_for(context, request, Action::view_sale);
+  co_return co_await found_orders(context, request, seller);
 }
 
 // POST /api/admin/orders/search {text, showId?, reason}  ->  200 | 400 | 401 | 503
-asio::awaitable<Response> search_all(Context& context, const Request& request) {
-  auto auditing = refuse_unless_audited(context, request, AuditAction::search_orders, {});
-  const auto refusal = co_await std::move(auditing);
-  if (refusal) co_return *refusal;
-  auto searching = found_orders(context, request, {});
-  co_return co_await std::move(searching);
+Reply search_all(Context& context, const Request& request) {
+  co_await refuse_unless_audited(context, request, AuditAction::search_orders, "");
+  const UserId any_seller;
+  co_return co_await found_orders(context, request, any_seller);
 }
 
 Response messages_response(const Context& context, int status, const Show::State& show) {
@@ -94,11 +81,9 @@ Response messages_response(const Context& context, int status, const Show::State
 }
 
 // GET /api/shows/:id/messages  ->  200 | 401 | 403 | 404 | 503
-asio::awaitable<Response> list_messages(Context& context, const Request& request) {
-  auto finding = own_show(context, request, Action::manage_show);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  co_return messages_response(context, 200, *show->state);
+Reply list_messages(Context& context, const Request& request) {
+  const auto show = co_await own_show(context, request, Action::manage_show);
+  co_return messages_response(context, 200, *show.state);
 }
 
 struct Draft {
@@ -106,56 +91,44 @@ struct Draft {
   ShowMessage message;
 };
 
-asio::awaitable<tl::expected<Draft, Response>> draft_in(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return tl::unexpected{problem(body.error())};
-  auto finding = own_show(context, request, Action::manage_show);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return tl::unexpected{show.error()};
-  const auto message = read_message(request.body);
-  if (!message) co_return tl::unexpected{problem(message.error())};
+RouteTask<Draft> draft_in(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto show = co_await own_show(context, request, Action::manage_show);
+  const auto message = co_await read_message(request.body);
   if (!context.options.sends_mail())
     co_return tl::unexpected{error_response(400, code::invalid_message, "This shop sends no mail")};
-  co_return Draft{*show, *message};
+  co_return Draft{show, message};
 }
 
 // POST /api/shows/:id/messages {subject, text}  ->  201 | 400 | 401 | 403 | 404 | 409 | 503
-asio::awaitable<Response> post_message(Context& context, const Request& request) {
-  auto reading = draft_in(context, request);
-  auto draft = co_await std::move(reading);
-  if (!draft) co_return draft.error();
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  draft->message.id = MessageId{attempt->id};
-  const Show::Command announce = Show::Announce{draft->show.state->seller, draft->message};
-  auto sending = ask<Show>(context.market.shows, draft->show.id, announce, context.ask_options());
-  const auto show = co_await std::move(sending);
+Reply post_message(Context& context, const Request& request) {
+  auto draft = co_await draft_in(context, request);
+  const auto claimed = co_await attempt_of(context, request);
+  draft.message.id = MessageId{claimed.id};
+  const Show::Command announce = Show::Announce{draft.show.state->seller, draft.message};
+  const auto show =
+      co_await attempt(context.market.shows.ask(draft.show.id, announce, context.ask_options()));
   if (!show) co_return show_problem(show.error());
   co_return messages_response(context, 201, *show->state);
 }
 
 // POST /api/shows/:id/messages/preview {subject, text}  ->  200 | 400 | 401 | 403 | 404 | 429 | 503
-asio::awaitable<Response> preview_message(Context& context, const Request& request) {
-  auto reading = draft_in(context, request);
-  const auto draft = co_await std::move(reading);
-  if (!draft) co_return draft.error();
-  const Show::State& show = *draft->show.state;
-  if (auto refusal = refuse_download(context, show.seller)) co_return *refusal;
-  auto counting = result_of(count_holders(context.call_by({}), draft->show.id));
-  const auto holders = co_await std::move(counting);
-  if (!holders) co_return problem(holders.error());
+Reply preview_message(Context& context, const Request& request) {
+  const auto draft = co_await draft_in(context, request);
+  const Show::State& show = *draft.show.state;
+  co_await refuse_download(context, show.seller);
+  const auto holders = co_await count_holders(context.call_by({}), draft.show.id);
   MailDetails details{origin_of(context, request), {}, {}};
   details.occasion = show.details.occasion();
-  details.show_id = draft->show.id.hex();
+  details.show_id = draft.show.id.hex();
   details.organizer = show.details.organizer;
-  details.message = draft->message;
+  details.message = draft.message;
   const MailText mail = mail_text({MailKind::message}, details);
   co_return private_json(
       200, json_of([&](JsonWriter& json) {
         json.begin_object().field("subject", mail.subject).field("text", mail.body);
-        json.field("recipients", holders->with_address);
-        json.field("unreachable", holders->without_address).end_object();
+        json.field("recipients", holders.with_address);
+        json.field("unreachable", holders.without_address).end_object();
       }));
 }
 

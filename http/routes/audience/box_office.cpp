@@ -33,142 +33,100 @@ constexpr std::string_view owed_path = "/api/box-office/owed";
 constexpr std::size_t movements_per_page = 2'000;
 constexpr SaleViewer as_seller{.is_seller = true};
 
-std::optional<Response> refuse_address(Context& context, const UserId& seller,
-                                       const Contact& contact) {
-  if (contact.email.empty()) return std::nullopt;
-  const auto wait_s = context.guest_addresses.refuse(seller.text, context.steady_now());
-  return wait_s ? std::optional{too_many_requests(*wait_s)} : std::nullopt;
+RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact) {
+  if (contact.email.empty()) co_return {};
+  if (const auto wait_s = context.guest_addresses.refuse(seller.text, context.steady_now()))
+    co_return tl::unexpected{too_many_requests(*wait_s)};
+  co_return {};
 }
 
 // POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-asio::awaitable<Response> post_sale(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = user_or_key(context, request);
-  const auto caller = co_await std::move(asking_who);
-  if (!caller) co_return caller.error();
-  auto wanted = read_order_request(request.body);
-  if (!wanted) co_return problem(Complaints{wanted.error()});
-  auto counter = read_counter_sale(request.body);
-  if (!counter) co_return problem(counter.error());
-  const auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+Reply post_sale(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto caller = co_await user_or_key(context, request);
+  auto wanted = co_await read_order_request(request.body);
+  auto counter = co_await read_counter_sale(request.body);
+  const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
-  const ShowId id = wanted->show_id();
-  const Invocation call = context.call_by(*caller);
-  auto judging = result_of(show_summary_for(call, Action::sell_at_counter, id));
-  const auto show = co_await std::move(judging);
-  if (!show) co_return problem(show.error());
-  if (auto refusal = refuse_address(context, show->seller, counter->contact)) co_return *refusal;
+  const ShowId id = wanted.show_id();
+  const Invocation call = context.call_by(caller);
+  const auto show = co_await show_summary_for(call, Action::sell_at_counter, id);
+  co_await refuse_address(context, show.seller, counter.contact);
 
-  Parts asked = order_fingerprint(context, *wanted, counter->contact);
-  asked.emplace_back(name_of(counter->sale.tender));
-  const auto once = once_of(*key, request, caller->user.value_or(show->seller).text,
+  Parts asked = order_fingerprint(context, wanted, counter.contact);
+  asked.emplace_back(name_of(counter.sale.tender));
+  const auto once = once_of(key, request, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());
-  Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms,
-                    scoped_to(id.slot(), *key, once)};
-  if (!checkout.wanted.code.empty()) {
-    auto finding = typed_code(context, request, caller->user, id, checkout.wanted.code);
-    auto found = co_await std::move(finding);
-    if (!found) co_return found.error();
-    checkout.code = *std::move(found);
-  }
-  counter->mode = context.market.ledger.gateway().mode();
-  auto selling = result_of(sell_at_counter(call, std::move(checkout), *std::move(counter)));
-  const auto sold = co_await std::move(selling);
-  if (!sold) co_return problem(sold.error());
-  auto rendering = render_sale(context, sold->id, std::get<Seen<Order>>(sold->order), as_seller);
-  Response response = co_await std::move(rendering);
+  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms,
+                    scoped_to(id.slot(), key, once)};
+  if (!checkout.wanted.code.empty())
+    checkout.code = co_await typed_code(context, request, caller.user, id, checkout.wanted.code);
+  counter.mode = context.market.ledger.gateway().mode();
+  const auto sold = co_await sell_at_counter(call, std::move(checkout), std::move(counter));
+  Response response =
+      co_await render_sale(context, sold.id, std::get<Seen<Order>>(sold.order), as_seller);
   response.status = 201;
-  response.header("Location", "/api/orders/" + sold->id.hex() + "/payment");
+  response.header("Location", "/api/orders/" + sold.id.hex() + "/payment");
   co_return response;
 }
 
 // POST /api/orders/:id/move {moves: [{from, to}]}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-asio::awaitable<Response> post_move(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = user_or_key(context, request);
-  const auto caller = co_await std::move(asking_who);
-  if (!caller) co_return caller.error();
+Reply post_move(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto caller = co_await user_or_key(context, request);
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const auto moves = read_moves(request.body);
-  if (!moves) co_return problem(moves.error());
-  auto moving = result_of(move_buyer(context.call_by(*caller), *id, *moves));
-  const auto order = co_await std::move(moving);
-  if (!order) co_return problem(order.error());
-  auto rendering = render_sale(context, *id, *order, as_seller);
-  co_return co_await std::move(rendering);
+  const auto moves = co_await read_moves(request.body);
+  const auto order = co_await move_buyer(context.call_by(caller), *id, moves);
+  co_return co_await render_sale(context, *id, order, as_seller);
 }
 
 // PUT /api/orders/:id/contact {name?, email?, address?, taxId?}, and DELETE to erase it
 //   ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
-asio::awaitable<Response> change_contact(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto accessing = access_sale(context, request);
-  const auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
-  const auto contact = read_contact(request.method == "PUT" ? request.body : std::string{});
-  if (!contact) co_return problem(contact.error());
-  if (sale->order.state->counter())
-    if (auto refusal = refuse_address(context, sale->seller, *contact)) co_return *refusal;
-  if (*contact == Contact{}) {
-    auto auditing = audit_operator(context, request, AuditAction::erase_contact, sale->id.hex());
-    const auto unaudited = co_await std::move(auditing);
-    if (unaudited) co_return *unaudited;
-  }
-  auto setting = result_of(set_contact(context.call_by(sale->caller), sale->id, *contact));
-  const auto order = co_await std::move(setting);
-  if (!order) co_return problem(order.error());
-  auto rendering = render_sale(context, sale->id, *order, sale->viewer);
-  co_return co_await std::move(rendering);
+Reply change_contact(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto sale = co_await access_sale(context, request);
+  const std::string json = request.method == "PUT" ? request.body : std::string{};
+  const auto contact = co_await read_contact(json);
+  if (sale.order.state->counter()) co_await refuse_address(context, sale.seller, contact);
+  if (contact == Contact{})
+    co_await audit_operator(context, request, AuditAction::erase_contact, sale.id.hex());
+  const auto order = co_await set_contact(context.call_by(sale.caller), sale.id, contact);
+  co_return co_await render_sale(context, sale.id, order, sale.viewer);
 }
 
 // GET /api/box-office/report?from&to&timeZone  ->  200 | 400 | 401 | 403 | 429 | 503
-asio::awaitable<Response> get_report(Context& context, const Request& request) {
-  auto asking = period_for(context, request, Action::sell_at_counter);
-  const auto period = co_await std::move(asking);
-  if (!period) co_return period.error();
-  if (auto refusal = refuse_download(context, period->times.seller)) co_return *refusal;
-  CashReport report{period->time_zone};
-  PageRequest wanted{movements_per_page, {}, period->times.seller.text};
+Reply get_report(Context& context, const Request& request) {
+  const auto period = co_await period_for(context, request, Action::sell_at_counter);
+  co_await refuse_download(context, period.times.seller);
+  CashReport report{period.time_zone};
+  PageRequest wanted{movements_per_page, {}, period.times.seller.text};
   do {
-    auto reading =
-        result_of(context.market.audience, &AudienceService::movements_in, period->times, wanted);
-    const auto page = co_await std::move(reading);
-    if (!page) co_return problem(page.error());
-    for (const CounterMovement& movement : page->rows) report.add(movement);
-    wanted.after = page->next;
+    const auto page = co_await context.market.audience.movements_in(period.times, wanted);
+    for (const CounterMovement& movement : page.rows) report.add(movement);
+    wanted.after = page.next;
   } while (wanted.after);
-  auto addressing = result_of(addresses_of(context.call_by({}), report.members()));
-  const auto addresses = co_await std::move(addressing);
-  if (!addresses) co_return problem(addresses.error());
+  const auto addresses = co_await addresses_of(context.call_by({}), report.members());
   co_return private_json(200, json_of([&](JsonWriter& json) {
-                           json.begin_object().field("from", period->from).field("to", period->to);
-                           json.field("timeZone", period->time_zone);
+                           json.begin_object().field("from", period.from).field("to", period.to);
+                           json.field("timeZone", period.time_zone);
                            json.field("currency", context.options.currency().code);
-                           report.write(json, *addresses, context.options.currency());
+                           report.write(json, addresses, context.options.currency());
                            json.end_object();
                          }));
 }
 
 // GET /api/box-office/owed?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-asio::awaitable<Response> list_owed(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::sell_at_counter);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto scope = scope_of(context.history(), request, owed_path, seller->text);
+Reply list_owed(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::sell_at_counter);
+  const auto scope = scope_of(context.history(), request, owed_path, seller.text);
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading = result_of(context.market.ledger, &LedgerService::orders_in, MoneyList::at_counter,
-                           *seller, *wanted);
-  const auto page = co_await std::move(reading);
+  const auto page =
+      co_await attempt(context.market.ledger.orders_in(MoneyList::at_counter, seller, *wanted));
   if (!page) co_return list_problem(page.error());
-  auto dating = occasions_for(context, page->rows);
-  const Occasions shows = co_await std::move(dating);
+  const Occasions shows = co_await occasions_for(context, page->rows);
   const auto write = [&](JsonWriter& json, const OrderRow& row) {
     write_sale(json, row.id, row.state, as_seller, context.options.currency(), shows);
   };

@@ -27,33 +27,22 @@ Response link_response(const Context& context, const WriteAttempt& attempt) {
 }
 
 // POST /api/gifts {ticketIds, email?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 429 | 503
-asio::awaitable<Response> post_gift(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = user_or_guest(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  const auto gift = read_gift(request.body);
-  if (!gift) co_return problem(gift.error());
-  if (!gift->email.empty() && !context.options.sends_mail()) co_return mail_is_off();
-  if (const auto wait_s = context.buyers_mails.refuse(session->user.text, context.steady_now()))
+Reply post_gift(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto session = co_await user_or_guest(context, request);
+  const auto gift = co_await read_gift(request.body);
+  if (!gift.email.empty() && !context.options.sends_mail()) co_return mail_is_off();
+  if (const auto wait_s = context.buyers_mails.refuse(session.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  auto offering = result_of(
-      offer_gift(context.call_by(session->user), GiftId{attempt->id}, gift->tickets, gift->email));
-  const auto offered = co_await std::move(offering);
-  co_return offered ? link_response(context, *attempt) : problem(offered.error());
+  const auto attempt = co_await attempt_of(context, request);
+  co_await offer_gift(context.call_by(session.user), GiftId{attempt.id}, gift.tickets, gift.email);
+  co_return link_response(context, attempt);
 }
 
-asio::awaitable<Response> replay_gift(Context& context, const Request& request) {
-  auto asking_who = user_or_guest(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  co_return attempt ? link_response(context, *attempt) : attempt.error();
+Reply replay_gift(Context& context, const Request& request) {
+  co_await user_or_guest(context, request);
+  const auto attempt = co_await attempt_of(context, request);
+  co_return link_response(context, attempt);
 }
 
 // The token is in a body, which keeps it out of access logs.
@@ -67,34 +56,25 @@ tl::expected<GiftId, Response> gift_in(const Context& context, const Request& re
 }
 
 // POST /api/gifts/preview {token}  ->  200 | 400 | 503
-asio::awaitable<Response> preview_gift(Context& context, const Request& request) {
-  const auto gift = gift_in(context, request);
-  if (!gift) co_return gift.error();
-  auto reading = result_of(tickets_of_gift(context.call_by({}), *gift));
-  const auto tickets = co_await std::move(reading);
-  if (!tickets) co_return problem(tickets.error());
+Reply preview_gift(Context& context, const Request& request) {
+  const auto gift = co_await gift_in(context, request);
+  const auto tickets = co_await tickets_of_gift(context.call_by({}), gift);
   std::vector<ShowId> ids;
-  for (const TicketRow& row : *tickets)
+  for (const TicketRow& row : tickets)
     if (row.state.listing.show) ids.push_back(*row.state.listing.show);
-  auto dating = result_of(occasions_of(context.call_by({}), std::move(ids)));
-  const auto shows = co_await std::move(dating);
-  if (!shows) co_return problem(shows.error());
+  const auto shows = co_await occasions_of(context.call_by({}), std::move(ids));
   const auto write = [&](JsonWriter& json, const TicketRow& row) {
-    write_gift_ticket(json, row.id, row.state, *shows);
+    write_gift_ticket(json, row.id, row.state, shows);
   };
-  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(*tickets, write); }));
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(tickets, write); }));
 }
 
 // POST /api/gifts/accept {token}  ->  204 | 400 | 401 | 403 | 409 | 503
-asio::awaitable<Response> post_acceptance(Context& context, const Request& request) {
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  const auto gift = gift_in(context, request);
-  if (!gift) co_return gift.error();
-  auto accepting = result_of(accept_gift(context.call_by(account->state.user), *gift));
-  const auto accepted = co_await std::move(accepting);
-  co_return accepted ? no_content() : problem(accepted.error());
+Reply post_acceptance(Context& context, const Request& request) {
+  const auto account = co_await own_account(context, request);
+  const auto gift = co_await gift_in(context, request);
+  co_await accept_gift(context.call_by(account.state.user), gift);
+  co_return no_content();
 }
 
 }  // namespace

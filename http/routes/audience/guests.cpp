@@ -40,7 +40,7 @@ GuestDetails details_of(const Context& context, const Request& request, const Sh
 }
 
 // POST /api/guests  ->  201 | 403 | 429
-asio::awaitable<Response> post_visitor(Context& context, const Request& request) {
+Reply post_visitor(Context& context, const Request& request) {
   if (context.market.rules.guest_places_max == 0)
     co_return error_response(403, code::account_required, "Sign in to order from this shop");
   const TimeMs now = context.market.now();
@@ -57,38 +57,31 @@ asio::awaitable<Response> post_visitor(Context& context, const Request& request)
 
 // POST /api/guests/orders {showId, items | ticketIds, name, email, code?, termsVersion?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-asio::awaitable<Response> post_guest_order(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = user_or_visitor(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  if (!is_visitor(session->user)) co_return not_authorized();
-  auto wanted = read_order_request(request.body);
-  if (!wanted) co_return problem(Complaints{wanted.error()});
-  const auto contact = read_guest(request.body);
-  if (!contact) co_return problem(contact.error());
-  const auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+Reply post_guest_order(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto session = co_await user_or_visitor(context, request);
+  if (!is_visitor(session.user)) co_return not_authorized();
+  auto wanted = co_await read_order_request(request.body);
+  const auto contact = co_await read_guest(request.body);
+  const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   // Each order can name another address, and so is limited like a sign-up.
   if (const auto wait_s = context.guest_orders.refuse(request.client, context.market.now()))
     co_return too_many_requests(*wait_s);
 
-  const ShowId show = wanted->show_id();
-  const auto once = once_of(*key, request, session->user.text, "POST /api/guests/orders",
-                            order_fingerprint(context, *wanted, *contact), context.deadline());
-  Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms,
-                    scoped_to(show.slot(), *key, once)};
-  checkout.guest = details_of(context, request, show, *contact);
-  auto placing = place_as(context, request, *body, session->user, std::move(checkout));
-  const auto placed = co_await std::move(placing);
+  const ShowId show = wanted.show_id();
+  const auto once = once_of(key, request, session.user.text, "POST /api/guests/orders",
+                            order_fingerprint(context, wanted, contact), context.deadline());
+  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms,
+                    scoped_to(show.slot(), key, once)};
+  checkout.guest = details_of(context, request, show, contact);
+  const auto placed =
+      co_await attempt(place_as(context, request, body, session.user, std::move(checkout)));
   if (!placed) {
     context.guest_orders.give_back(request.client);
     co_return placed.error();
   }
   // A repeat gets the first link, even if that has been revoked.
-  auto signing = result_of(guest_token(context.call_by({}), {placed->id, 0}));
-  const auto token = co_await std::move(signing);
+  const auto token = co_await attempt(guest_token(context.call_by({}), {placed->id, 0}));
   if (!token) co_return problem(failed_with(Failure::unknown).value());
   auto response = private_json(201, json_of([&](JsonWriter& json) {
                                  json.begin_object().field("orderId", placed->id.hex());
@@ -99,25 +92,19 @@ asio::awaitable<Response> post_guest_order(Context& context, const Request& requ
 }
 
 // POST /api/orders/:id/claim {token}  ->  200 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> post_claim(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+Reply post_claim(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto session = co_await signed_in(context, request);
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto checking =
-      result_of(read_guest_token(context.call_by({}), body->text("token").value_or("")));
-  const auto link = co_await std::move(checking);
+  const auto link =
+      co_await attempt(read_guest_token(context.call_by({}), body.text("token").value_or("")));
   if (!link && !is(link.error(), Rejection::not_owner)) co_return problem(link.error());
   if (!link || link->id != id) co_return link_is_invalid();
-  auto claiming = result_of(claim_order(context.call_by(session->user), *id, link->epoch));
-  const auto order = co_await std::move(claiming);
+  const auto order = co_await attempt(claim_order(context.call_by(session.user), *id, link->epoch));
   if (!order)
     co_return is(order.error(), Rejection::not_owner) ? link_is_invalid() : problem(order.error());
-  auto rendering = render_sale(context, *id, *order, {.is_buyer = true});
-  co_return co_await std::move(rendering);
+  co_return co_await render_sale(context, *id, *order, {.is_buyer = true});
 }
 
 }  // namespace

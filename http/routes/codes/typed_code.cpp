@@ -7,12 +7,9 @@
 namespace usher::http {
 
 // The limits are applied after the look-up, so that right codes in flight use up nothing.
-asio::awaitable<tl::expected<FoundCode, Response>> typed_code(Context& context,
-                                                              const Request& request,
-                                                              std::optional<UserId> user,
-                                                              ShowId show, std::string text) {
-  auto finding = result_of(find_code(context.call_by({}), show, std::move(text)));
-  auto found = co_await std::move(finding);
+RouteTask<FoundCode> typed_code(Context& context, const Request& request,
+                                std::optional<UserId> user, ShowId show, std::string text) {
+  auto found = co_await attempt(find_code(context.call_by({}), show, std::move(text)));
   const bool is_guess = !found && is(found.error(), Rejection::unknown_code);
   const auto refuse = [&](RateLimiter& limiter, std::string_view who) {
     const auto wait_s = limiter.refuse(who, context.steady_now());

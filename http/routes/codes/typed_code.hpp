@@ -9,8 +9,7 @@
 namespace usher::http {
 
 // Otherwise 400, 404, 429 or 503. Past a limit, a right code gets 429 too.
-[[nodiscard]] asio::awaitable<tl::expected<FoundCode, Response>> typed_code(
-    Context& context, const Request& request, std::optional<UserId> user, ShowId show,
-    std::string text);
+RouteTask<FoundCode> typed_code(Context& context, const Request& request,
+                                std::optional<UserId> user, ShowId show, std::string text);
 
 }  // namespace usher::http

@@ -5,7 +5,6 @@
 
 namespace usher::http {
 
-[[nodiscard]] asio::awaitable<Answered<Seen<Account>>> close_as(Context& context, Principal caller,
-                                                                AccountRow account);
+Task<Seen<Account>> close_as(Context& context, Principal caller, AccountRow account);
 
 }  // namespace usher::http

@@ -7,7 +7,6 @@
 #include "http/front/json.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/views/json_views.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/sale_view.hpp"
 
 namespace usher::http {
@@ -51,16 +50,12 @@ struct DocumentJob {
 
 }  // namespace
 
-asio::awaitable<Response> document_response(Context& context, const Request& request,
-                                            AccountDocument document) {
-  auto dating = occasions_for(context, document.holdings.orders);
-  Occasions shows = co_await std::move(dating);
+Reply document_response(Context& context, const Request& request, AccountDocument document) {
+  Occasions shows = co_await occasions_for(context, document.holdings.orders);
   const auto job = std::make_shared<DocumentJob>(DocumentJob{
       std::move(document), std::move(shows), context.options.currency(), context.market.now()});
   const std::function<void()> render = [job] { job->render(); };
-  auto rendering = result_of(compute_on_worker(context.market, client_key(request.client), render));
-  const auto rendered = co_await std::move(rendering);
-  if (!rendered) co_return problem(rendered.error());
+  co_await compute_on_worker(context.market, client_key(request.client), render);
   co_return private_json(200, std::move(job->text));
 }
 

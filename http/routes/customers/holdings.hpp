@@ -16,7 +16,6 @@ struct AccountDocument {
 };
 
 // Renders on a worker, because it may be megabytes long.
-[[nodiscard]] asio::awaitable<Response> document_response(Context& context, const Request& request,
-                                                          AccountDocument document);
+Reply document_response(Context& context, const Request& request, AccountDocument document);
 
 }  // namespace usher::http

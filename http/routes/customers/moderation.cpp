@@ -1,8 +1,6 @@
 // The operator's look-ups, blocks and takedowns, and their audit log.
+#include <algorithm>
 #include <array>
-#include <asio/steady_timer.hpp>
-#include <asio/this_coro.hpp>
-#include <asio/use_awaitable.hpp>
 #include <chrono>
 #include <utility>
 
@@ -48,21 +46,19 @@ tl::expected<Action, Response> read_action(const Context& context, const Request
 }
 
 // Called before the action, so that nothing happens unrecorded.
-asio::awaitable<Answered<Seen<AuditEntry>>> record(Context& context, const Request& request,
-                                                   AuditAction action, std::string target,
-                                                   std::string reason) {
+Task<Seen<AuditEntry>> record(Context& context, const Request& request, AuditAction action,
+                              std::string target, std::string reason) {
   AuditEntry::Command command = AuditEntry::Record{
       {action, std::move(target), std::move(reason), request.client, context.market.now()}};
-  return ask<AuditEntry>(context.market.audit, AuditId{context.market.ids.new_ticket_id().bytes()},
-                         std::move(command), context.ask_options());
+  return context.market.audit.ask(AuditId{context.market.ids.new_ticket_id().bytes()},
+                                  std::move(command), context.ask_options());
 }
 
 // POST /api/admin/lookups {query, reason}  ->  200 | 400 | 401 | 404
 // The query is an order id, a user id or an address. A body keeps it out of access logs.
-asio::awaitable<Response> look_up(Context& context, const Request& request) {
-  const auto action = read_action(context, request);
-  if (!action) co_return action.error();
-  const std::string query{without_blanks(action->body.text("query").value_or(""))};
+Reply look_up(Context& context, const Request& request) {
+  const auto action = co_await read_action(context, request);
+  const std::string query{without_blanks(action.body.text("query").value_or(""))};
   const auto id = OrderId::parse(query);
   if (!id && !is_email(query))
     co_return field_error(code::invalid_parameter,
@@ -71,35 +67,28 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   Holdings holdings;
   UserId user;
   if (id) {
-    auto reading = get<Order>(context.market.orders, *id, context.deadline());
-    const auto order = co_await std::move(reading);
+    const auto order = co_await attempt(context.market.orders.get(*id, context.deadline()));
     if (!order && !is(order.error(), Rejection::not_found)) co_return problem(order.error());
     user.text = order ? order->state->buyer.text : id->hex();
     if (order) holdings.orders.push_back({*id, order->version, *order->state});
   }
   const bool is_order = !holdings.orders.empty();
   auto looking = id ? account_by_id(context, user) : account_by_address(context, query);
-  const auto account = co_await std::move(looking);
+  const auto account = co_await attempt(std::move(looking));
   if (!account && !(is_order && is(account.error(), Rejection::not_found)))
     co_return problem(account.error());
   if (!is_order) {
     const PageRequest page{looked_up_rows_max, {}, account->state.user.text};
-    auto reading = result_of(
-        holdings_of(context.call_by(Principal::the_operator()), account->state.user, page));
-    auto all = co_await std::move(reading);
-    if (!all) co_return problem(all.error());
-    holdings = *std::move(all);
+    holdings =
+        co_await holdings_of(context.call_by(Principal::the_operator()), account->state.user, page);
   }
-  auto recording =
-      record(context, request, is_order ? AuditAction::view_order : AuditAction::view_account,
-             is_order ? id->hex() : account->state.user.text, action->reason);
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
+  const auto viewing = is_order ? AuditAction::view_order : AuditAction::view_account;
+  const std::string target = is_order ? id->hex() : account->state.user.text;
+  co_await record(context, request, viewing, target, action.reason);
 
   AccountDocument document{std::nullopt, std::move(holdings)};
   if (account) document.account = account->state;
-  auto rendering = document_response(context, request, std::move(document));
-  co_return co_await std::move(rendering);
+  co_return co_await document_response(context, request, std::move(document));
 }
 
 Response account_response(const Account::State& account) {
@@ -110,96 +99,74 @@ Response account_response(const Account::State& account) {
 }
 
 // Other nodes accept the account's sessions a little longer, so a cluster stops it a second time.
-asio::awaitable<Answered<std::monostate>> stop_everything(Context& context, UserId user) {
+RouteTask<> stop_everything(Context& context, UserId user) {
+  using namespace std::chrono;
   const Invocation call = context.call_by(Principal::the_operator());
-  const auto executor = co_await asio::this_coro::executor;
-  asio::steady_timer sessions_ended{
-      executor, std::chrono::milliseconds{context.options.auth.sign_out_delay_ms_max}};
-  auto stopping = result_of(stop_activity(call, user));
-  auto stopped = co_await std::move(stopping);
+  const auto sessions_end =
+      steady_clock::now() + milliseconds{context.options.auth.sign_out_delay_ms_max};
+  co_await stop_activity(call, user);
   const bool has_peers = context.services.tell_of_guess != nullptr;
-  if (!stopped || !has_peers || !all_nodes_read_release_0_4()) co_return stopped;
-  co_await sessions_ended.async_wait(asio::use_awaitable);
-  auto repeating = result_of(stop_activity(call, user));
-  co_return co_await std::move(repeating);
+  if (!has_peers || !all_nodes_read_release_0_4()) co_return {};
+  const DurationMs left_ms = ceil<milliseconds>(sessions_end - steady_clock::now()).count();
+  co_await pause_for(std::max<DurationMs>(left_ms, 0));
+  co_return co_await stop_activity(call, user);
 }
 
-asio::awaitable<Response> replay_account(Context& context, const Request& request) {
+Reply replay_account(Context& context, const Request& request) {
   const UserId user{std::string{request.path_param("id")}};
-  auto looking = account_by_id(context, user);
-  const auto account = co_await std::move(looking);
-  co_return account ? account_response(account->state) : problem(account.error());
+  const auto account = co_await account_by_id(context, user);
+  co_return account_response(account.state);
 }
 
 // POST /api/admin/accounts/:id/block {reason}, and .../unblock  ->  200 | 400 | 401 | 404
-asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Request& request) {
-  const auto action = read_action(context, request);
-  if (!action) co_return action.error();
+Reply set_blocked(bool blocked, Context& context, const Request& request) {
+  const auto action = co_await read_action(context, request);
   const UserId user{std::string{request.path_param("id")}};
-  auto looking = account_by_id(context, user);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return problem(account.error());
-  if (account->state.closed && (blocked || !account->state.blocked)) co_return not_found();
-  auto recording = record(context, request, blocked ? AuditAction::block : AuditAction::unblock,
-                          account->state.user.text, action->reason);
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
-  auto updating = update_account(context, *account,
-                                 blocked ? Account::Change::block : Account::Change::unblock);
-  const auto updated = co_await std::move(updating);
-  if (!updated) co_return problem(updated.error());
-  if (account->state.closed) co_return account_response(*updated->state);
-  const UserId& target = account->state.user;
-  auto following =
-      blocked ? stop_everything(context, target)
-              : result_of(resume_listings(context.call_by(Principal::the_operator()), target));
-  const auto followed = co_await std::move(following);
+  const auto account = co_await account_by_id(context, user);
+  if (account.state.closed && (blocked || !account.state.blocked)) co_return not_found();
+  const auto ruling = blocked ? AuditAction::block : AuditAction::unblock;
+  co_await record(context, request, ruling, account.state.user.text, action.reason);
+  const auto change = blocked ? Account::Change::block : Account::Change::unblock;
+  const auto updated = co_await update_account(context, account, change);
+  if (account.state.closed) co_return account_response(*updated.state);
+  const UserId& target = account.state.user;
+  const Invocation call = context.call_by(Principal::the_operator());
+  bool followed = false;
+  if (blocked)
+    followed = (co_await attempt(stop_everything(context, target))).has_value();
+  else
+    followed = (co_await attempt(resume_listings(call, target))).has_value();
   if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
-  co_return account_response(*updated->state);
+  co_return account_response(*updated.state);
 }
 
 // POST /api/admin/accounts/:id/close {reason}  ->  200 | 400 | 401 | 404 | 409
-asio::awaitable<Response> close(Context& context, const Request& request) {
-  const auto action = read_action(context, request);
-  if (!action) co_return action.error();
+Reply close(Context& context, const Request& request) {
+  const auto action = co_await read_action(context, request);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   const UserId user{std::string{request.path_param("id")}};
-  auto looking = account_by_id(context, user);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return problem(account.error());
-  if (account->state.closed) co_return account_response(account->state);
-  auto recording = record(context, request, AuditAction::close_account, account->state.user.text,
-                          action->reason);
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
-  auto closing = close_as(context, Principal::the_operator(), *account);
-  const auto closed = co_await std::move(closing);
-  co_return closed ? account_response(*closed->state) : problem(closed.error());
+  const auto account = co_await account_by_id(context, user);
+  if (account.state.closed) co_return account_response(account.state);
+  co_await record(context, request, AuditAction::close_account, account.state.user.text,
+                  action.reason);
+  const auto closed = co_await close_as(context, Principal::the_operator(), account);
+  co_return account_response(*closed.state);
 }
 
 // DELETE /api/admin/tickets/:id {reason}  ->  204 | 400 | 401 | 404
-asio::awaitable<Response> take_down(Context& context, const Request& request) {
-  const auto action = read_action(context, request);
-  if (!action) co_return action.error();
+Reply take_down(Context& context, const Request& request) {
+  const auto action = co_await read_action(context, request);
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = get<Ticket>(context.market.tickets, *id, context.deadline());
-  const auto ticket = co_await std::move(reading);
-  if (!ticket) co_return problem(ticket.error());
-  auto judging = required_version<Ticket>(context, request, context.market.tickets, *id);
-  const auto version = co_await std::move(judging);
-  if (!version) co_return version.error();
-  if (*version && **version != ticket->version) {
-    const Refusal stale{Rejection::stale_version, ticket->version, {}};
+  const auto ticket = co_await context.market.tickets.get(*id, context.deadline());
+  const auto version =
+      co_await required_version<Ticket>(context, request, context.market.tickets, *id);
+  if (version && *version != ticket.version) {
+    const Refusal stale{Rejection::stale_version, ticket.version, {}};
     co_return problem(stale);
   }
-  auto recording = record(context, request, AuditAction::take_down, id->hex(), action->reason);
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
-  auto removing =
-      result_of(context.market.admission, &AdmissionService::take_down, *id, context.deadline());
-  const auto removed = co_await std::move(removing);
-  if (!removed) co_return problem(removed.error());
+  co_await record(context, request, AuditAction::take_down, id->hex(), action.reason);
+  co_await context.market.admission.take_down(*id, context.deadline());
   co_return no_content();
 }
 
@@ -233,13 +200,12 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
 }
 
 // GET /api/admin/audit?limit&after  ->  200 | 400 | 401
-asio::awaitable<Response> list_audit(Context& context, const Request& request) {
+Reply list_audit(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const ListScope scope{"audit", context.history()};
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading = result_of(context.market.audit, &AuditLog::list, *wanted);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.audit.list(*wanted));
   if (!page) co_return list_problem(page.error());
   auto response = private_json(
       200, json_of([&](JsonWriter& json) { json.array(page->rows, write_audit_row); }));
@@ -250,32 +216,22 @@ asio::awaitable<Response> list_audit(Context& context, const Request& request) {
 }  // namespace
 }  // namespace moderation_routes
 
-asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
-                                                               const Request& request,
-                                                               AuditAction action,
-                                                               std::string target) {
-  const auto given = moderation_routes::read_action(context, request);
-  if (!given) co_return given.error();
+RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
+                                  std::string target) {
+  const auto given = co_await moderation_routes::read_action(context, request);
   if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
-    co_return problem(awaits_upgrade().value());
-
-  auto recording =
-      moderation_routes::record(context, request, action, std::move(target), given->reason);
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
-  co_return std::nullopt;
+    co_return tl::unexpected{problem(awaits_upgrade().value())};
+  co_await moderation_routes::record(context, request, action, std::move(target), given.reason);
+  co_return {};
 }
 
-asio::awaitable<std::optional<Response>> audit_operator(Context& context, const Request& request,
-                                                        AuditAction action, std::string target) {
-  if (!is_operator(context.options.auth, request) || !all_nodes_read_release_0_4())
-    co_return std::nullopt;
+RouteTask<> audit_operator(Context& context, const Request& request, AuditAction action,
+                           std::string target) {
+  if (!is_operator(context.options.auth, request) || !all_nodes_read_release_0_4()) co_return {};
   const auto given = moderation_routes::read_action(context, request);
-  auto recording = moderation_routes::record(context, request, action, std::move(target),
-                                             given ? given->reason : "");
-  const auto recorded = co_await std::move(recording);
-  if (!recorded) co_return problem(recorded.error());
-  co_return std::nullopt;
+  const std::string reason = given ? given->reason : "";
+  co_await moderation_routes::record(context, request, action, std::move(target), reason);
+  co_return {};
 }
 
 void add_moderation_routes(Routes& routes) {

@@ -5,7 +5,6 @@
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
 #include "http/views/mail_view.hpp"
-#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace outbox_routes {
@@ -15,37 +14,30 @@ constexpr std::size_t shown_mails_max = 20;  // of each lane, and of failed mail
 constexpr std::string_view failed_path = "/api/admin/mail/failed";
 
 // GET /api/admin/mail  ->  200 | 401 | 503
-asio::awaitable<Response> view_outbox(Context& context, const Request& request) {
+Reply view_outbox(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto counting = result_of(context.market.outbox, &MailOutbox::size);
-  const auto waiting = co_await std::move(counting);
-  if (!waiting) co_return problem(waiting.error());
-  auto reading = result_of(context.market.outbox, &MailOutbox::next, shown_mails_max);
-  const auto next = co_await std::move(reading);
-  if (!next) co_return problem(next.error());
+  const auto waiting = co_await context.market.outbox.size();
+  const auto next = co_await context.market.outbox.next(shown_mails_max);
   const PageRequest newest{shown_mails_max, {}, "mail"};
-  auto listing = result_of(context.market.outbox, &MailOutbox::failed, newest);
-  const auto failed = co_await std::move(listing);
-  if (!failed) co_return problem(failed.error());
+  const auto failed = co_await context.market.outbox.failed(newest);
   auto text = json_of([&](JsonWriter& json) {
     json.begin_object()
         .field("transport", context.options.mail_transport)
-        .field("waiting", *waiting);
-    write_mails(json.key("next"), next->rows, context.market.now());
-    write_mails(json.key("failed"), failed->rows, context.market.now());
+        .field("waiting", waiting);
+    write_mails(json.key("next"), next.rows, context.market.now());
+    write_mails(json.key("failed"), failed.rows, context.market.now());
     json.end_object();
   });
   co_return private_json(200, std::move(text));
 }
 
 // GET /api/admin/mail/failed?limit&after  ->  200 | 400 | 401 | 503
-asio::awaitable<Response> list_failed(Context& context, const Request& request) {
+Reply list_failed(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const ListScope scope{std::string{failed_path}, context.history()};
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto listing = result_of(context.market.outbox, &MailOutbox::failed, *wanted);
-  const auto page = co_await std::move(listing);
+  const auto page = co_await attempt(context.market.outbox.failed(*wanted));
   if (!page) co_return list_problem(page.error());
   auto response = private_json(
       200, json_of([&](JsonWriter& json) { write_mails(json, page->rows, context.market.now()); }));
@@ -54,13 +46,12 @@ asio::awaitable<Response> list_failed(Context& context, const Request& request) 
 }
 
 // POST /api/admin/mail/:id/resend  ->  204 | 401 | 404 | 409 | 503
-asio::awaitable<Response> resend(Context& context, const Request& request) {
+Reply resend(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const auto id = MailId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = ask<Mail>(context.market.outbox, *id, Mail::Resend{}, context.ask_options());
-  const auto mail = co_await std::move(asking);
-  co_return mail ? no_content() : problem(mail.error());
+  co_await context.market.outbox.ask(*id, Mail::Resend{}, context.ask_options());
+  co_return no_content();
 }
 
 }  // namespace

@@ -15,12 +15,10 @@ namespace own_account_routes {
 namespace {
 
 // GET /api/users/me  ->  200 | 401
-asio::awaitable<Response> view(Context& context, const Request& request) {
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
+Reply view(Context& context, const Request& request) {
+  const auto account = co_await own_account(context, request);
   auto text = json_of([&](JsonWriter& json) {
-    write_account_fields(json.begin_object(), account->state);
+    write_account_fields(json.begin_object(), account.state);
     json.end_object();
   });
   co_return private_json(200, std::move(text));
@@ -28,11 +26,9 @@ asio::awaitable<Response> view(Context& context, const Request& request) {
 
 // GET /api/users/me/export?after  ->  200 | 400 | 401 | 429
 // A large account comes in parts, each with a link to the next.
-asio::awaitable<Response> download(Context& context, const Request& request) {
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  const UserId& user = account->state.user;
+Reply download(Context& context, const Request& request) {
+  const auto account = co_await own_account(context, request);
+  const UserId& user = account.state.user;
   constexpr std::string_view path = "/api/users/me/export";
   const auto scope = scope_of(context.history(), request, path, user.text);
   PageLimits limits = context.options.pages;
@@ -43,19 +39,15 @@ asio::awaitable<Response> download(Context& context, const Request& request) {
   page->client = user.text;
   if (const auto wait_s = context.downloads.refuse(user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
-  auto reading = result_of(holdings_of(context.call_by(user), user, *page));
-  auto holdings = co_await std::move(reading);
-  if (!holdings) co_return problem(holdings.error());
-  auto asking =
-      result_of(context.market.payments, &PaymentService::payout_account, user, context.deadline());
-  const auto payouts = co_await std::move(asking);
+  auto holdings = co_await holdings_of(context.call_by(user), user, *page);
+  const auto payouts =
+      co_await attempt(context.market.payments.payout_account(user, context.deadline()));
   if (!payouts && !is(payouts.error(), Rejection::not_found)) co_return problem(payouts.error());
 
-  const auto next = holdings->next;
-  AccountDocument document{account->state, *std::move(holdings)};
+  const auto next = holdings.next;
+  AccountDocument document{account.state, std::move(holdings)};
   if (payouts) document.payout_account = payouts->id;
-  auto rendering = document_response(context, request, std::move(document));
-  auto response = co_await std::move(rendering);
+  auto response = co_await response_of(document_response(context, request, std::move(document)));
   if (response.status != 200) co_return response;
   if (next)
     response.header(
@@ -65,18 +57,11 @@ asio::awaitable<Response> download(Context& context, const Request& request) {
 }
 
 // DELETE /api/users/me {password}  ->  204 | 400 | 401 | 409 | 429
-asio::awaitable<Response> remove(Context& context, const Request& request) {
-  const auto body = customer_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  auto checking = require_password(context, request, *body, "password", *account);
-  const auto refusal = co_await std::move(checking);
-  if (refusal) co_return *refusal;
-  auto closing = close_as(context, account->state.user, *account);
-  const auto closed = co_await std::move(closing);
-  if (!closed) co_return problem(closed.error());
+Reply remove(Context& context, const Request& request) {
+  const auto body = co_await customer_body(context, request);
+  const auto account = co_await own_account(context, request);
+  co_await require_password(context, request, body, "password", account);
+  co_await close_as(context, account.state.user, account);
   Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;

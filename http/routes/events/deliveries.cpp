@@ -21,6 +21,7 @@
 #include "http/routes/sessions.hpp"
 #include "http/views/delivery_view.hpp"
 #include "http/views/feed_view.hpp"
+#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace {
@@ -51,7 +52,7 @@ std::function<void()> taking_back(SubscriptionDoor& door, const SubscriptionId& 
   auto back = Delivery::taking_back(*batch.state);
   if (!back) return {};
   return [&door, id, back = *std::move(back), options] {
-    door.ask(id, back, options, [](const Answered<Seen<Delivery>>&) {});
+    door.ask(id, back, options).start([](const Answered<Seen<Delivery>>&) {});
   };
 }
 
@@ -78,20 +79,16 @@ std::optional<Response> refuse_after_wait(const Context& context, const Caller& 
 }
 
 // POST /api/subscriptions/:id/next {limit?, waitMs?}  ->  200 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> post_next(Context& context, const Request& request) {
-  auto asking = told_by(context, request, {"limit", "waitMs"});
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  const auto next = read_next(meant->body, context.market.subscriptions.limits());
-  if (!next) co_return problem(next.error());
+Reply post_next(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{"limit", "waitMs"};
+  const auto meant = co_await told_by(context, request, fields);
+  const auto next = co_await read_next(meant.body, context.market.subscriptions.limits());
   auto& door = context.market.subscriptions;
-  const auto options = options_for(context, next->wait_ms);
+  const auto options = options_for(context, next.wait_ms);
   end_turn(request);
-  auto waiting = ask<Delivery>(door, meant->id, Delivery::Command{*next}, options);
-  const auto batch = co_await std::move(waiting);
-  if (!batch) co_return problem(batch.error());
-  auto undelivered = taking_back(door, meant->id, *batch, options_for(context, 0));
-  if (auto refusal = refuse_after_wait(context, meant->caller, *batch)) {
+  const auto batch = co_await door.ask(meant.id, Delivery::Command{next}, options);
+  auto undelivered = taking_back(door, meant.id, batch, options_for(context, 0));
+  if (auto refusal = refuse_after_wait(context, meant.caller, batch)) {
     if (undelivered) undelivered();
     co_return *std::move(refusal);
   }
@@ -99,8 +96,8 @@ asio::awaitable<Response> post_next(Context& context, const Request& request) {
   auto response = private_json(
       200, json_of([&](JsonWriter& json) {
         json.begin_object();
-        json.field("ackWaitMs", batch->state->ack_wait_ms);
-        json.key("events").array(batch->state->leases, [&](JsonWriter& each, const Lease& lease) {
+        json.field("ackWaitMs", batch.state->ack_wait_ms);
+        json.key("events").array(batch.state->leases, [&](JsonWriter& each, const Lease& lease) {
           write_lease(each, lease, context.event_style(), shards);
         });
         json.end_object();
@@ -134,49 +131,43 @@ NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
           next = std::make_shared<Delivery::Next>(std::move(wanted))](
              std::function<void(std::optional<StreamPiece>)> done) {
     auto& door = context.market.subscriptions;
-    door.ask(member->id, Delivery::Command{*next}, options_for(context, next->wait_ms),
-             [&context, &door, member, next,
-              done = std::move(done)](const Answered<Seen<Delivery>>& batch) {
-               if (!batch) return done(std::nullopt);
-               note_given(*next, *batch->state);
-               StreamPiece piece;
-               piece.undelivered = taking_back(door, member->id, *batch, options_for(context, 0));
-               if (refuse_after_wait(context, member->caller, *batch)) {
-                 if (piece.undelivered) piece.undelivered();
-                 return done(std::nullopt);
-               }
-               for (const auto& lease : batch->state->leases)
-                 piece.bytes += as_stream(lease, context.event_style());
-               done(std::move(piece));
-             });
+    door.ask(member->id, Delivery::Command{*next}, options_for(context, next->wait_ms))
+        .start([&context, &door, member, next,
+                done = std::move(done)](const Answered<Seen<Delivery>>& batch) {
+          if (!batch) return done(std::nullopt);
+          note_given(*next, *batch->state);
+          StreamPiece piece;
+          piece.undelivered = taking_back(door, member->id, *batch, options_for(context, 0));
+          if (refuse_after_wait(context, member->caller, *batch)) {
+            if (piece.undelivered) piece.undelivered();
+            return done(std::nullopt);
+          }
+          for (const auto& lease : batch->state->leases)
+            piece.bytes += as_stream(lease, context.event_style());
+          done(std::move(piece));
+        });
   };
 }
 
 // GET /api/subscriptions/:id/next?limit  ->  a stream | 400 | 401 | 403 | 404 | 503
 // The same as server-sent events: the id of each is its lease.
-asio::awaitable<Response> stream_next(Context& context, const Request& request) {
+Reply stream_next(Context& context, const Request& request) {
   if (const auto why = context.not_ready_because()) co_return not_ready(*why);
-  auto asking = meant_by(context, request, "limit");
-  auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
+  auto meant = co_await meant_by(context, request, "limit");
   const auto& limits = context.market.subscriptions.limits();
-  const auto limit = read_number(request, "limit", 1, limits.events_max, 1);
-  if (!limit) co_return problem(limit.error());
-  auto looking = look_once(context, *meant);
-  auto refusal = co_await std::move(looking);
-  if (refusal) co_return *std::move(refusal);
-  if (!*meant->known) co_return not_found();
+  const auto limit = co_await read_number(request, "limit", 1, limits.events_max, 1);
+  co_await look_once(context, meant);
+  if (!*meant.known) co_return not_found();
 
   OpenStream stream;
-  stream.next = pieces_of(context, *meant,
-                          {static_cast<std::size_t>(*limit),
+  stream.next = pieces_of(context, meant,
+                          {static_cast<std::size_t>(limit),
                            limits.wait_ms_max,
                            limits.members_max,
                            {},
                            context.market.now()});
-  if (meant->caller.token)
-    stream.ends_in_ms = meant->caller.grant.expires_at - context.market.now();
-  stream.has_ended = end_of_token(context, meant->caller);
+  if (meant.caller.token) stream.ends_in_ms = meant.caller.grant.expires_at - context.market.now();
+  stream.has_ended = end_of_token(context, meant.caller);
   end_when_not_ready(context, stream);
   Response response;
   response.header("Content-Type", "text/event-stream; charset=utf-8");
@@ -193,47 +184,37 @@ Response ack_wait_response(DurationMs ack_wait_ms) {
 // What a member says of its leases: 200 when all were heard, else 409 with one entry for each that
 // has ended; the others were heard all the same.
 template <class Make>
-asio::awaitable<Response> say(Context& context, const Request& request,
-                              std::vector<std::string_view> fields, Make make) {
-  auto asking = told_by(context, request, std::move(fields));
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto leases = read_leases(meant->body, context.market.subscriptions.limits());
-  if (!leases) co_return problem(leases.error());
-  Validated<Delivery::Command> command = make(meant->body, *std::move(leases));
-  if (!command) co_return problem(command.error());
-  auto saying = ask<Delivery>(context.market.subscriptions, meant->id, *std::move(command),
-                              context.ask_options());
-  const auto heard = co_await std::move(saying);
-  if (!heard) co_return problem(heard.error());
+Reply say(Context& context, const Request& request, std::vector<std::string_view> fields,
+          Make make) {
+  const auto meant = co_await told_by(context, request, std::move(fields));
+  auto leases = co_await read_leases(meant.body, context.market.subscriptions.limits());
+  auto command = co_await make(meant.body, std::move(leases));
+  const auto heard = co_await context.market.subscriptions.ask(meant.id, std::move(command),
+                                                               context.ask_options());
   Complaints ended;
-  for (const auto index : heard->state->refused)
+  for (const auto index : heard.state->refused)
     ended.push_back(
         {code::lease_ended, "The lease has ended", "leases[" + std::to_string(index) + "]"});
   if (!ended.empty()) co_return error_response(409, std::move(ended));
-  co_return ack_wait_response(heard->state->ack_wait_ms);
+  co_return ack_wait_response(heard.state->ack_wait_ms);
 }
 
-asio::awaitable<Response> replay_answer(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto looking = look_once(context, *meant);
-  auto refusal = co_await std::move(looking);
-  if (refusal) co_return *std::move(refusal);
-  if (!*meant->known) co_return not_found();
-  co_return ack_wait_response((*meant->known)->state->definition.ack_wait_ms);
+Reply replay_answer(Context& context, const Request& request) {
+  auto meant = co_await meant_by(context, request);
+  co_await look_once(context, meant);
+  if (!*meant.known) co_return not_found();
+  co_return ack_wait_response((*meant.known)->state->definition.ack_wait_ms);
 }
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-asio::awaitable<Response> post_ack(Context& context, const Request& request) {
+Reply post_ack(Context& context, const Request& request) {
   return say(context, request, {"leases"}, [](const nlohmann::json&, std::vector<LeaseId> leases) {
     return Validated<Delivery::Command>{Delivery::Acknowledge{std::move(leases)}};
   });
 }
 
 // POST /api/subscriptions/:id/nack {leases, pauseMs?}  ->  likewise
-asio::awaitable<Response> post_nack(Context& context, const Request& request) {
+Reply post_nack(Context& context, const Request& request) {
   return say(context, request, {"leases", "pauseMs"},
              [&context](const nlohmann::json& body,
                         std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
@@ -245,7 +226,7 @@ asio::awaitable<Response> post_nack(Context& context, const Request& request) {
 }
 
 // POST /api/subscriptions/:id/extend {leases}  ->  likewise
-asio::awaitable<Response> post_extend(Context& context, const Request& request) {
+Reply post_extend(Context& context, const Request& request) {
   return say(context, request, {"leases"},
              [&context](const nlohmann::json&, std::vector<LeaseId> leases) {
                const auto most = context.market.subscriptions.limits().lease_ms_max;
@@ -255,36 +236,24 @@ asio::awaitable<Response> post_extend(Context& context, const Request& request) 
 
 // ---- dead letters
 
-auto letters_of(Context& context, const SubscriptionId& id) {
-  return result_of(context.market.subscriptions, &SubscriptionDoor::letters, id);
-}
-
 // By the whole id of its event: after a restore another one may stand in its place.
-asio::awaitable<tl::expected<Subscription::Letter, Response>> letter_named(Context& context,
-                                                                           const Told& meant) {
+RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant) {
   const std::size_t shards = shards_of(context);
-  const auto id = read_event_id(meant.body, shards);
-  if (!id) co_return tl::unexpected(problem(id.error()));
-  auto reading = letters_of(context, meant.id);
-  const auto letters = co_await std::move(reading);
-  if (!letters) co_return tl::unexpected(problem(letters.error()));
-  for (const DeadLetter& each : *letters)
-    if (event_id(shards, each.event) == *id) co_return each.letter;
+  const auto id = co_await read_event_id(meant.body, shards);
+  const auto letters = co_await context.market.subscriptions.letters(meant.id);
+  for (const DeadLetter& each : letters)
+    if (event_id(shards, each.event) == id) co_return each.letter;
   co_return tl::unexpected(not_found());
 }
 
 // GET /api/subscriptions/:id/letters  ->  200 | 401 | 403 | 404 | 503
-asio::awaitable<Response> list_letters(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto reading = letters_of(context, meant->id);
-  const auto letters = co_await std::move(reading);
-  if (!letters) co_return problem(letters.error());
+Reply list_letters(Context& context, const Request& request) {
+  const auto meant = co_await meant_by(context, request);
+  const auto letters = co_await context.market.subscriptions.letters(meant.id);
   const std::size_t shards = shards_of(context);
   co_return private_json(
       200, json_of([&](JsonWriter& json) {
-        json.array(*letters, [&](JsonWriter& each, const DeadLetter& letter) {
+        json.array(letters, [&](JsonWriter& each, const DeadLetter& letter) {
           const auto events = public_events(letter.entry, context.event_style());
           const auto part = letter.letter.place % 2;
           each.begin_object();
@@ -300,54 +269,42 @@ asio::awaitable<Response> list_letters(Context& context, const Request& request)
 
 // POST /api/subscriptions/:id/letters/settle {event}  ->  204 | 400 | 401 | 403 | 404 | 503
 // Somebody has dealt with it, or gives it up.
-asio::awaitable<Response> settle_letter(Context& context, const Request& request) {
-  auto asking = told_by(context, request, {"event"});
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto looking = letter_named(context, *meant);
-  const auto letter = co_await std::move(looking);
-  if (!letter) co_return letter.error();
-  auto telling =
-      tell<Subscription>(context, meant->id, Subscription::Settle{letter->shard, letter->place});
-  co_return co_await std::move(telling);
+Reply settle_letter(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{"event"};
+  const auto meant = co_await told_by(context, request, fields);
+  const auto letter = co_await letter_named(context, meant);
+  co_return co_await tell<Subscription>(context, meant.id,
+                                        Subscription::Settle{letter.shard, letter.place});
 }
 
 // POST /api/subscriptions/:id/letters/resend {event}  ->  204 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> resend_letter(Context& context, const Request& request) {
-  auto asking = told_by(context, request, {"event"});
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto looking = letter_named(context, *meant);
-  const auto letter = co_await std::move(looking);
-  if (!letter) co_return letter.error();
-  auto telling =
-      tell<Delivery>(context, meant->id, Delivery::SendAgain{letter->shard, letter->place});
-  co_return co_await std::move(telling);
+Reply resend_letter(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{"event"};
+  const auto meant = co_await told_by(context, request, fields);
+  const auto letter = co_await letter_named(context, meant);
+  co_return co_await tell<Delivery>(context, meant.id,
+                                    Delivery::SendAgain{letter.shard, letter.place});
 }
 
 // GET /api/subscriptions/:id/attempts  ->  200 | 401 | 403 | 404 | 503
 // The last ones of a webhook, since the node has it. What was answered is nobody's business.
-asio::awaitable<Response> list_attempts(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto looking = ask<Delivery>(context.market.subscriptions, meant->id,
-                               Delivery::Command{Delivery::Attempts{}}, context.ask_options());
-  const auto known = co_await std::move(looking);
-  if (!known) co_return problem(known.error());
+Reply list_attempts(Context& context, const Request& request) {
+  const auto meant = co_await meant_by(context, request);
+  const auto known = co_await context.market.subscriptions.ask(
+      meant.id, Delivery::Command{Delivery::Attempts{}}, context.ask_options());
   const std::size_t shards = shards_of(context);
   co_return private_json(
       200, json_of([&](JsonWriter& json) {
         std::size_t next = 0;
-        json.array(known->state->attempts, [&](JsonWriter& each, const Delivery::Attempt& attempt) {
+        json.array(known.state->attempts, [&](JsonWriter& each, const Delivery::Attempt& attempt) {
           // A node of the release before does not say what they were about.
           LoggedEvent event{attempt.shard, attempt.place, nullptr};
-          if (const auto& leases = known->state->leases; next < leases.size())
+          if (const auto& leases = known.state->leases; next < leases.size())
             event = leases[next].event;
           each.begin_object().field("event", event_id(shards, event));
           each.field("at", iso_time(attempt.at)).field("tookMs", attempt.took_ms);
           each.field("delivery", attempt.delivery).field("status", attempt.status);
-          const auto& errors = known->state->attempt_errors;
+          const auto& errors = known.state->attempt_errors;
           if (next < errors.size() && !errors[next].empty()) each.field("error", errors[next]);
           ++next;
           each.end_object();

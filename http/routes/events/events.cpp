@@ -65,29 +65,24 @@ std::optional<Complaint> narrow(StreamFilter& filter, const Request& request,
   return std::nullopt;
 }
 
-asio::awaitable<tl::expected<Asking, Response>> asking_of(Context& context,
-                                                          const Request& request) {
+RouteTask<Asking> asking_of(Context& context, const Request& request) {
   Asking asking;
   asking.filter.all = is_operator(context.options.auth, request);
-  auto asking_which = service_of(context, request, Scope::events);
-  const auto service = co_await std::move(asking_which);
-  if (!service) co_return tl::unexpected{service.error()};
-  if (*service) {
+  const auto service = co_await service_of(context, request, Scope::events);
+  if (service) {
     asking.filter.all = true;
-    asking.ends_in_ms = (*service)->grant.expires_at - context.market.now();
-    asking.has_ended = end_of_token(context, **service);
+    asking.ends_in_ms = service->grant.expires_at - context.market.now();
+    asking.has_ended = end_of_token(context, *service);
   }
-  const auto granted = *service ? (*service)->grant.subjects : std::vector<std::string>{"*"};
+  const auto granted = service ? service->grant.subjects : std::vector<std::string>{"*"};
   if (auto fault = narrow(asking.filter, request, granted))
     co_return tl::unexpected{problem(Complaints{*std::move(fault)})};
-  if (*service) co_return asking;
-  auto asking_who = current_session(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return tl::unexpected{problem(session.error())};
-  if (!*session) co_return asking;
-  asking.filter.user = (*session)->user.text;
-  if ((*session)->ends_at) asking.ends_in_ms = *(*session)->ends_at - context.market.now();
-  asking.has_ended = end_of_session(context, **session);
+  if (service) co_return asking;
+  const auto session = co_await current_session(context, request);
+  if (!session) co_return asking;
+  asking.filter.user = session->user.text;
+  if (session->ends_at) asking.ends_in_ms = *session->ends_at - context.market.now();
+  asking.has_ended = end_of_session(context, *session);
   co_return asking;
 }
 
@@ -119,19 +114,17 @@ struct Wanted {
   std::string client;
 };
 
-asio::awaitable<Answered<Poll>> poll(Context& context, Wanted wanted, FeedCursor after) {
+RouteTask<Poll> poll(Context& context, Wanted wanted, FeedCursor after) {
   const auto& [filter, limit, client] = wanted;
   const auto& limits = context.options.feed;
   Poll poll{{}, after};
   FeedSeq read_up_to = feed_after(after);
   for (std::size_t scanned = 0; scanned < limits.records_scanned_max;) {
-    auto reading = result_of(context.market.feed, &FeedService::read,
-                             Piece{read_up_to, limits.records_per_read, client});
-    const auto entries = co_await std::move(reading);
-    if (!entries) co_return tl::unexpected{entries.error()};
-    if (scanned == 0 && !proves(after, *entries)) poll.other_history = true;
-    if (poll.other_history || entries->empty()) break;
-    for (const auto& entry : *entries) {
+    const Piece piece{read_up_to, limits.records_per_read, client};
+    const auto entries = co_await context.market.feed.read(piece);
+    if (scanned == 0 && !proves(after, entries)) poll.other_history = true;
+    if (poll.other_history || entries.empty()) break;
+    for (const auto& entry : entries) {
       for (auto& event : public_events(entry, context.event_style())) {
         if (event.seq <= poll.looked_up_to.seq || !may_see(filter, event)) continue;
         if (poll.events.size() == limit) co_return poll;
@@ -140,9 +133,9 @@ asio::awaitable<Answered<Poll>> poll(Context& context, Wanted wanted, FeedCursor
       }
       if (behind(entry).seq >= poll.looked_up_to.seq) poll.looked_up_to = behind(entry);
     }
-    read_up_to = entries->back().seq;
-    scanned += entries->size();
-    if (entries->size() < limits.records_per_read) break;
+    read_up_to = entries.back().seq;
+    scanned += entries.size();
+    if (entries.size() < limits.records_per_read) break;
   }
   co_return poll;
 }
@@ -155,28 +148,24 @@ struct Start {
   std::optional<FeedCursor> number = {};
 };
 
-asio::awaitable<Answered<std::optional<ShardPlaces>>> places_of(FeedNames& names, Start start,
-                                                                std::string client) {
-  if (start.name) co_return names.places_in(*start.name);
-  auto asking = result_of(names, &FeedNames::places_at,
-                          feed_after(start.number.value_or(FeedCursor{})), std::move(client));
-  co_return co_await std::move(asking);
+Task<std::optional<ShardPlaces>> places_of(FeedNames& names, Start start, std::string client) {
+  if (start.name) return answered<std::optional<ShardPlaces>>(names.places_in(*start.name));
+  return from_callback<std::optional<ShardPlaces>>(
+      [&names, seq = feed_after(start.number.value_or(FeedCursor{})), client = std::move(client)](
+          auto done) mutable { names.places_at(seq, std::move(client), std::move(done)); });
 }
 
-asio::awaitable<Answered<std::optional<FeedNames::Unread>>> unread(FeedNames& names,
-                                                                   ShardPlaces seen,
-                                                                   std::size_t limit,
-                                                                   std::string client) {
-  auto asking = answer_of<std::optional<FeedNames::Unread>>(
+Task<std::optional<FeedNames::Unread>> unread(FeedNames& names, ShardPlaces seen, std::size_t limit,
+                                              std::string client) {
+  return from_callback<std::optional<FeedNames::Unread>>(
       [&names, limit, seen = std::move(seen), client = std::move(client)](auto done) mutable {
         names.unread(std::move(seen), limit, std::move(client), std::move(done));
       });
-  co_return co_await std::move(asking);
 }
 
 // Exactly what the client has not seen, in this node's order. An entry that shows as two events is
 // not taken apart: then there is one more than was wanted.
-asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, Start start) {
+RouteTask<Poll> poll_by_places(Context& context, Wanted wanted, Start start) {
   const auto& limits = context.options.feed;
   constexpr std::size_t rounds_per_read = 5;  // so a hundred at most, by default
   FeedNames& names = *context.services.feed_names;
@@ -184,55 +173,46 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
   Poll poll;
   // A number is of one node's feed, and another one has something else there.
   if (start.number) {
-    auto reading = result_of(context.market.feed, &FeedService::read,
-                             Piece{feed_after(*start.number), 1, wanted.client});
-    const auto first = co_await std::move(reading);
-    if (!first) co_return tl::unexpected{first.error()};
-    poll.other_history = !proves(*start.number, *first);
+    const Piece piece{feed_after(*start.number), 1, wanted.client};
+    const auto first = co_await context.market.feed.read(piece);
+    poll.other_history = !proves(*start.number, first);
     if (poll.other_history) co_return poll;
   }
-  auto locating = places_of(names, std::move(start), wanted.client);
-  auto places = co_await std::move(locating);
-  if (!places) co_return tl::unexpected{places.error()};
-  poll.other_history = !*places;
+  auto places = co_await places_of(names, std::move(start), wanted.client);
+  poll.other_history = !places;
   for (std::size_t scanned = 0; !poll.other_history && scanned < limits.records_scanned_max;) {
-    auto looking = unread(names, **places, limits.records_per_read, wanted.client);
-    const auto found = co_await std::move(looking);
-    if (!found) co_return tl::unexpected{found.error()};
-    poll.other_history = !*found;
-    if (poll.other_history || (*found)->empty()) break;
-    const auto& next = **found;
+    const auto found = co_await unread(names, *places, limits.records_per_read, wanted.client);
+    poll.other_history = !found;
+    if (poll.other_history || found->empty()) break;
+    const auto& next = *found;
     std::size_t neighbours = 1;
     while (neighbours < next.size() && next[neighbours].seq == next.front().seq + neighbours)
       ++neighbours;
-    auto reading = result_of(context.market.feed, &FeedService::read,
-                             Piece{next.front().seq - 1, neighbours, wanted.client});
-    const auto entries = co_await std::move(reading);
-    if (!entries) co_return tl::unexpected{entries.error()};
-    for (std::size_t i = 0; i < entries->size(); ++i) {
-      auto events = public_events((*entries)[i], context.event_style());
+    const Piece piece{next.front().seq - 1, neighbours, wanted.client};
+    const auto entries = co_await context.market.feed.read(piece);
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+      auto events = public_events(entries[i], context.event_style());
       std::erase_if(events, [&](const PublicEvent& event) {
         return event.seq <= seen_number || !may_see(wanted.filter, event);
       });
       if (!events.empty() && poll.events.size() >= wanted.limit) {
-        poll.name = names.name_of(**places);
+        poll.name = names.name_of(*places);
         co_return poll;
       }
       std::move(events.begin(), events.end(), std::back_inserter(poll.events));
-      ++(**places)[next[i].shard];
+      ++(*places)[next[i].shard];
     }
     // A cursor that lacks only every other record has more looked at than it reads.
     scanned += std::max(neighbours, limits.records_per_read / rounds_per_read);
     if (next.size() < limits.records_per_read && neighbours == next.size()) break;  // that was all
   }
-  if (!poll.other_history) poll.name = names.name_of(**places);
+  if (!poll.other_history) poll.name = names.name_of(*places);
   co_return poll;
 }
 
-asio::awaitable<Answered<std::optional<FeedNames::Gaps>>> gaps_in(FeedNames& names,
-                                                                  ShardPlaces seen,
-                                                                  std::string client) {
-  return answer_of<std::optional<FeedNames::Gaps>>(
+Task<std::optional<FeedNames::Gaps>> gaps_in(FeedNames& names, ShardPlaces seen,
+                                             std::string client) {
+  return from_callback<std::optional<FeedNames::Gaps>>(
       [&names, seen = std::move(seen), client = std::move(client)](auto done) mutable {
         names.gaps_in(std::move(seen), std::move(client), std::move(done));
       });
@@ -275,7 +255,7 @@ void go_on_behind(OpenStream& stream, Context& context, ShardPlaces seen, FeedNa
 
 // ---- with partial replication: the shards' logs are merged
 
-asio::awaitable<Answered<Poll>> poll_cluster(Context& context, Wanted wanted, Start start) {
+RouteTask<Poll> poll_cluster(Context& context, Wanted wanted, Start start) {
   const auto& limits = context.options.feed;
   ClusterFeed& cluster = *context.services.cluster_feed;
   auto position =
@@ -285,13 +265,12 @@ asio::awaitable<Answered<Poll>> poll_cluster(Context& context, Wanted wanted, St
   if (poll.other_history) co_return poll;
   bool goes_on = true;
   for (std::size_t scanned = 0; goes_on && scanned < limits.records_scanned_max;) {
-    auto reading = answer_of<LogPage>([&](Callback<LogPage> done) {
+    const auto page = co_await attempt(from_callback<LogPage>([&](Callback<LogPage> done) {
       cluster.read(*position, limits.records_per_read, wanted.client, std::move(done));
-    });
-    const auto page = co_await std::move(reading);
+    }));
     poll.other_history = !page && is(page.error(), Rejection::not_found);
     if (poll.other_history) co_return poll;
-    if (!page) co_return tl::unexpected{page.error()};
+    if (!page) co_return tl::unexpected{problem(page.error())};
     goes_on = page->has_more;
     scanned += page->records.size();
     for (const FeedRecord& each : page->records) {
@@ -312,25 +291,20 @@ asio::awaitable<Answered<Poll>> poll_cluster(Context& context, Wanted wanted, St
 }
 
 // A read of the local feed is discarded if the node has lost a shard meanwhile.
-asio::awaitable<Answered<Poll>> poll_among_nodes(Context& context, Wanted wanted, Start start) {
+RouteTask<Poll> poll_among_nodes(Context& context, Wanted wanted, Start start) {
   if (!is_partial(context)) {
-    auto reading = poll_by_places(context, wanted, start);
-    auto polled = co_await std::move(reading);
+    auto polled = co_await attempt(poll_by_places(context, wanted, start));
     if (!is_partial(context)) co_return polled;
   }
-  auto merging = poll_cluster(context, std::move(wanted), std::move(start));
-  co_return co_await std::move(merging);
+  co_return co_await poll_cluster(context, std::move(wanted), std::move(start));
 }
 
-asio::awaitable<Response> seek_in_cluster(Context& context, const Request& request,
-                                          Response response) {
-  auto seeking = answer_of<OpenStream>([&](Callback<OpenStream> done) {
+Reply seek_in_cluster(Context& context, const Request& request, Response response) {
+  auto stream = co_await from_callback<OpenStream>([&](Callback<OpenStream> done) {
     context.services.cluster_feed->seek(*response.stream, stream_cursor_in(request),
                                         std::move(done));
   });
-  auto stream = co_await std::move(seeking);
-  if (!stream) co_return problem(stream.error());
-  response.stream = *std::move(stream);
+  response.stream = std::move(stream);
   co_return response;
 }
 
@@ -347,33 +321,30 @@ std::optional<std::string> name_in(const Request& request, bool is_polled) {
   return text.find('.') == std::string::npos ? std::nullopt : std::optional{std::move(text)};
 }
 
-asio::awaitable<Response> answer_poll(Context& context, const Request& request, Start start) {
+Reply answer_poll(Context& context, const Request& request, Start start) {
   const auto& limits = context.options.feed;
-  const auto limit = read_number(request, "limit", 1, limits.events_max, limits.events_default);
-  if (!limit) co_return problem(limit.error());
-  auto asking_who = asking_of(context, request);
-  auto asking = co_await std::move(asking_who);
-  if (!asking) co_return std::move(asking.error());
-  Wanted wanted{std::move(asking->filter), static_cast<std::size_t>(*limit),
+  const auto limit =
+      co_await read_number(request, "limit", 1, limits.events_max, limits.events_default);
+  auto asking = co_await asking_of(context, request);
+  Wanted wanted{std::move(asking.filter), static_cast<std::size_t>(limit),
                 client_key(request.client)};
   const bool is_by_number = start.number.has_value();
   auto polling = context.services.feed_names
                      ? poll_among_nodes(context, std::move(wanted), std::move(start))
                      : poll(context, std::move(wanted), start.number.value_or(FeedCursor{}));
   const auto polled = co_await std::move(polling);
-  if (!polled) co_return problem(polled.error());
-  if (polled->other_history && is_by_number && is_partial(context))
+  if (polled.other_history && is_by_number && is_partial(context))
     co_return error_response(
         410, code::history_gone,
         "This seq is no longer a valid cursor: follow the Link header, or start again from 0");
-  if (polled->other_history) co_return history_gone();
+  if (polled.other_history) co_return history_gone();
   auto response = json_response(
-      200, json_of([&](JsonWriter& json) { json.array(polled->events, write_event); }));
+      200, json_of([&](JsonWriter& json) { json.array(polled.events, write_event); }));
   response.header(
       "Link",
       next_link("/api/events",
-                {{"limit", std::to_string(*limit)},
-                 {"after", polled->name.empty() ? text_of(polled->looked_up_to) : polled->name},
+                {{"limit", std::to_string(limit)},
+                 {"after", polled.name.empty() ? text_of(polled.looked_up_to) : polled.name},
                  {"subject", std::string{request.query_param("subject").value_or("")}}}));
   response.header("Cache-Control", "private, no-cache");
   response.header("Vary", "Accept");
@@ -381,7 +352,7 @@ asio::awaitable<Response> answer_poll(Context& context, const Request& request, 
 }
 
 // GET /api/events?after&limit&subject  ->  a stream | 200 | 400 | 410 | 503
-asio::awaitable<Response> get_events(Context& context, const Request& request) {
+Reply get_events(Context& context, const Request& request) {
   if (auto unknown = unknown_parameters(request, {"after", "limit", "subject"}); !unknown.empty())
     co_return problem(std::move(unknown));
   const bool is_polled = wants_array(request);
@@ -391,27 +362,15 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
       !context.services.feed_names && start.name && parse_place(*start.name).has_value();
   if (is_lost && is_polled) co_return history_gone();
   if (!context.services.feed_names) start.name.reset();
-  if (!start.name && !is_lost) {
-    const auto after = read_cursor(request);
-    if (!after) co_return problem(after.error());
-    start.number = *after;
-  }
-  if (is_polled || start.name || start.number) {
-    auto refreshing = result_of(context.market.admission, &AdmissionService::refresh_takedowns);
-    const auto refreshed = co_await std::move(refreshing);
-    if (!refreshed) co_return problem(refreshed.error());
-  }
-  if (is_polled) {
-    auto answering = answer_poll(context, request, std::move(start));
-    co_return co_await std::move(answering);
-  }
+  if (!start.name && !is_lost) start.number = co_await read_cursor(request);
+  if (is_polled || start.name || start.number)
+    co_await context.market.admission.refresh_takedowns();
+  if (is_polled) co_return co_await answer_poll(context, request, std::move(start));
   if (const auto why = context.not_ready_because()) co_return not_ready(*why);
-  auto asking_who = asking_of(context, request);
-  auto asking = co_await std::move(asking_who);
-  if (!asking) co_return std::move(asking.error());
-  OpenStream stream{std::move(asking->filter), start.number};
-  stream.ends_in_ms = asking->ends_in_ms;
-  stream.has_ended = std::move(asking->has_ended);
+  auto asking = co_await asking_of(context, request);
+  OpenStream stream{std::move(asking.filter), start.number};
+  stream.ends_in_ms = asking.ends_in_ms;
+  stream.has_ended = std::move(asking.has_ended);
   end_when_not_ready(context, stream);
   stream.is_lost = is_lost;
   if (context.services.cluster_feed) context.services.cluster_feed->attach(stream);
@@ -422,8 +381,8 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
     response.stream->is_lost = true;
     auto seen = context.services.feed_names->places_in(*start.name);
     if (!seen) co_return response;
-    auto finding = gaps_in(*context.services.feed_names, *seen, client_key(request.client));
-    const auto gaps = co_await std::move(finding);
+    const auto gaps =
+        co_await attempt(gaps_in(*context.services.feed_names, *seen, client_key(request.client)));
     if (!is_partial(context)) {
       if (!gaps) co_return problem(gaps.error());
       response.stream->is_lost = !*gaps;
@@ -431,8 +390,7 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
       co_return response;
     }
   }
-  auto seeking = seek_in_cluster(context, request, std::move(response));
-  co_return co_await std::move(seeking);
+  co_return co_await seek_in_cluster(context, request, std::move(response));
 }
 
 }  // namespace

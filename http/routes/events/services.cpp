@@ -22,13 +22,10 @@ constexpr std::uint64_t revoked = 1;
 
 }  // namespace
 
-asio::awaitable<tl::expected<std::string, Response>> draw_secret(Context& context,
-                                                                 const Request& request,
-                                                                 std::string_view prefix) {
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return tl::unexpected{attempt.error()};
-  co_return std::string{prefix} + base64_url(attempt->secret);
+RouteTask<std::string> draw_secret(Context& context, const Request& request,
+                                   std::string_view prefix) {
+  const auto claimed = co_await attempt_of(context, request);
+  co_return std::string{prefix} + base64_url(claimed.secret);
 }
 
 TokenId id_of_token(std::string_view secret) {
@@ -41,14 +38,11 @@ std::string id_text(const TokenId& id) {
   return to_hex({reinterpret_cast<const char*>(id.bytes.data()), id.bytes.size()});
 }
 
-asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(Context& context,
-                                                                          const Request& request,
-                                                                          Scope scope) {
+RouteTask<std::optional<Caller>> service_of(Context& context, const Request& request, Scope scope) {
   const auto secret = bearer_token(request);
   if (!secret || !secret->starts_with(token_prefix)) co_return std::optional<Caller>{};
   const TokenId id = id_of_token(*secret);
-  auto looking = get<ServiceToken>(context.market.subscriptions, id, context.deadline());
-  const auto token = co_await std::move(looking);
+  const auto token = co_await attempt(context.market.subscriptions.get(id, context.deadline()));
   if (!token && !is(token.error(), Rejection::not_found))
     co_return tl::unexpected{problem(token.error())};
   if (!token || !token->state->is_in_force(context.market.now()))
@@ -59,14 +53,11 @@ asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(Contex
   co_return std::optional{Caller{false, token->state->grant, id}};
 }
 
-asio::awaitable<tl::expected<Caller, Response>> caller_of(Context& context, const Request& request,
-                                                          Scope scope) {
+RouteTask<Caller> caller_of(Context& context, const Request& request, Scope scope) {
   if (is_operator(context.options.auth, request)) co_return Caller{.is_operator = true};
-  auto asking = service_of(context, request, scope);
-  auto service = co_await std::move(asking);
-  if (!service) co_return tl::unexpected{std::move(service.error())};
-  if (!*service) co_return tl::unexpected{not_authorized()};
-  co_return **std::move(service);
+  auto service = co_await service_of(context, request, scope);
+  if (!service) co_return tl::unexpected{not_authorized()};
+  co_return *std::move(service);
 }
 
 std::function<bool()> end_of_token(const Context& context, const Caller& caller) {
@@ -75,10 +66,9 @@ std::function<bool()> end_of_token(const Context& context, const Caller& caller)
     return versions->has_ended(name, 0);
   };
   return rechecking(context, std::move(has_ended), [&context, id = *caller.token] {
-    context.market.subscriptions.get(
-        id, context.deadline(),
-        [known = context.session_versions, id, now = context.market.now(),
-         steady_now = context.steady_now()](const Answered<Seen<ServiceToken>>& token) {
+    context.market.subscriptions.get(id, context.deadline())
+        .start([known = context.session_versions, id, now = context.market.now(),
+                steady_now = context.steady_now()](const Answered<Seen<ServiceToken>>& token) {
           if (token && !token->state->is_in_force(now))
             known->learn(name_of(id), revoked, steady_now);
         });

@@ -5,11 +5,9 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "actors/market/events/delivery/subscription_door.hpp"
 #include "http/routes/context.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
@@ -24,18 +22,15 @@ struct Caller {
 };
 
 // 256 bits behind the prefix, from attempt_of(): a repeated request gets the same.
-[[nodiscard]] asio::awaitable<tl::expected<std::string, Response>> draw_secret(
-    Context& context, const Request& request, std::string_view prefix);
+RouteTask<std::string> draw_secret(Context& context, const Request& request,
+                                   std::string_view prefix);
 [[nodiscard]] TokenId id_of_token(std::string_view secret);
 [[nodiscard]] std::string id_text(const TokenId& id);
 
 // 401: nobody, or by a token that has ended; 403: by one that is for something else.
-[[nodiscard]] asio::awaitable<tl::expected<Caller, Response>> caller_of(Context& context,
-                                                                        const Request& request,
-                                                                        Scope scope);
+RouteTask<Caller> caller_of(Context& context, const Request& request, Scope scope);
 // nullopt: whoever asks shows no service token.
-[[nodiscard]] asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(
-    Context& context, const Request& request, Scope scope);
+RouteTask<std::optional<Caller>> service_of(Context& context, const Request& request, Scope scope);
 
 // For a stream that it has opened: whether its token has been revoked since.
 [[nodiscard]] std::function<bool()> end_of_token(const Context& context, const Caller& caller);

@@ -18,6 +18,7 @@
 #include "http/routes/events/meant_subscription.hpp"
 #include "http/routes/listing.hpp"
 #include "http/views/delivery_view.hpp"
+#include "http/views/problem.hpp"
 #include "service/cluster/feed_names.hpp"
 
 namespace usher::http {
@@ -45,59 +46,42 @@ void write_subscription(JsonWriter& json, const SubscriptionRow& row,
   json.end_object();
 }
 
-asio::awaitable<Answered<std::vector<SubscriptionRow>>> rows_of(
-    Context& context, std::optional<std::string> service) {
-  return result_of(context.market.subscriptions, &SubscriptionDoor::subscriptions,
-                   std::move(service));
-}
-
 // GET /api/subscriptions?service  ->  200 | 400 | 401 | 403 | 503
-asio::awaitable<Response> list_subscriptions(Context& context, const Request& request) {
-  auto asking = caller_of(context, request, Scope::subscriptions);
-  const auto caller = co_await std::move(asking);
-  if (!caller) co_return caller.error();
-  auto unknown = caller->is_operator ? unknown_parameters(request, {"service"})
-                                     : unknown_parameters(request, {});
+Reply list_subscriptions(Context& context, const Request& request) {
+  const auto caller = co_await caller_of(context, request, Scope::subscriptions);
+  auto unknown = caller.is_operator ? unknown_parameters(request, {"service"})
+                                    : unknown_parameters(request, {});
   if (!unknown.empty()) co_return problem(std::move(unknown));
-  std::optional<std::string> service{caller->grant.service};
-  if (caller->is_operator) service = request.query_param("service");
-  auto reading = rows_of(context, std::move(service));
-  auto rows = co_await std::move(reading);
-  if (!rows) co_return problem(rows.error());
+  std::optional<std::string> service{caller.grant.service};
+  if (caller.is_operator) service = request.query_param("service");
+  auto rows = co_await context.market.subscriptions.subscriptions(std::move(service));
   // The address of a webhook may be as good as a password.
-  std::erase_if(*rows, [&](const SubscriptionRow& row) {
-    return !reaches(caller->grant.subjects, row.state);
-  });
+  std::erase_if(
+      rows, [&](const SubscriptionRow& row) { return !reaches(caller.grant.subjects, row.state); });
   co_return private_json(200, json_of([&](JsonWriter& json) {
-                           json.array(*rows, [](JsonWriter& each, const SubscriptionRow& row) {
+                           json.array(rows, [](JsonWriter& each, const SubscriptionRow& row) {
                              write_subscription(each, row);
                            });
                          }));
 }
 
-asio::awaitable<Response> answer_subscription(Context& context, SubscriptionId id, int status,
-                                              std::string secret = {}) {
-  auto reading = rows_of(context, id.service);
-  const auto rows = co_await std::move(reading);
-  if (!rows) co_return problem(rows.error());
-  const auto found = std::find_if(rows->begin(), rows->end(),
+Reply answer_subscription(Context& context, SubscriptionId id, int status,
+                          std::string secret = {}) {
+  const auto rows = co_await context.market.subscriptions.subscriptions(id.service);
+  const auto found = std::find_if(rows.begin(), rows.end(),
                                   [&](const SubscriptionRow& row) { return row.id == id; });
-  if (found == rows->end()) co_return not_found();
+  if (found == rows.end()) co_return not_found();
   co_return private_json(
       status, json_of([&](JsonWriter& json) { write_subscription(json, *found, secret); }));
 }
 
 // GET /api/subscriptions/:id  ->  200 | 401 | 403 | 404 | 503
-asio::awaitable<Response> get_subscription(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  auto meant = co_await std::move(asking);
-  if (!meant) co_return std::move(meant.error());
-  auto answering = answer_subscription(context, std::move(meant->id), 200);
-  co_return co_await std::move(answering);
+Reply get_subscription(Context& context, const Request& request) {
+  auto meant = co_await meant_by(context, request);
+  co_return co_await answer_subscription(context, std::move(meant.id), 200);
 }
 
-asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context& context,
-                                                                        BeginAt begin) {
+RouteTask<Subscription::Start> find_start(Context& context, BeginAt begin) {
   const auto gone = [] {
     return tl::unexpected{error_response(
         410, code::history_gone,
@@ -107,19 +91,14 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
     const auto& names = context.services.feed_names;
     const auto seen = names ? names->places_in(begin.from) : std::nullopt;
     if (!seen) co_return gone();
-    auto looking = result_of(context.market.subscriptions, &SubscriptionDoor::end_of_log);
-    const auto ends = co_await std::move(looking);
-    if (!ends) co_return tl::unexpected{problem(ends.error())};
+    const auto ends = co_await context.market.subscriptions.end_of_log();
     const auto exists = [](Offset records, Place end) { return records <= end / 2; };
-    if (!std::equal(seen->begin(), seen->end(), ends->begin(), ends->end(), exists))
-      co_return gone();
+    if (!std::equal(seen->begin(), seen->end(), ends.begin(), ends.end(), exists)) co_return gone();
     Subscription::Start named{begin.from, {}};
     for (const auto records : *seen) named.places.push_back(2 * records);
     co_return named;
   }
-  auto finding =
-      result_of(context.market.subscriptions, &SubscriptionDoor::find_start, std::move(begin));
-  auto found = co_await std::move(finding);
+  auto found = co_await attempt(context.market.subscriptions.find_start(std::move(begin)));
   if (!found && is(found.error(), Rejection::not_found)) co_return gone();
   if (!found) co_return tl::unexpected{problem(found.error())};
   co_return *std::move(found);
@@ -130,35 +109,26 @@ struct DrawnSecret {
   bool is_current = false;  // an earlier request under the same key has set it
 };
 
-asio::awaitable<tl::expected<DrawnSecret, Response>> secret_for(Context& context,
-                                                                const Request& request,
-                                                                SubscriptionId id) {
-  auto drawing = draw_secret(context, request, "whsec_");
-  const auto secret = co_await std::move(drawing);
-  if (!secret) co_return tl::unexpected{secret.error()};
-  auto looking = get<Subscription>(context.market.subscriptions, std::move(id), context.deadline());
-  const auto seen = co_await std::move(looking);
-  if (!seen) co_return tl::unexpected{problem(seen.error())};
+RouteTask<DrawnSecret> secret_for(Context& context, const Request& request, SubscriptionId id) {
+  const auto secret = co_await draw_secret(context, request, "whsec_");
+  const auto seen = co_await context.market.subscriptions.get(std::move(id), context.deadline());
   co_return DrawnSecret{
-      *secret, unseal(context.market.subscriptions.webhooks().key, seen->state->secret) == *secret};
+      secret, unseal(context.market.subscriptions.webhooks().key, seen.state->secret) == secret};
 }
 
 // A new secret for a webhook; shown once.
-asio::awaitable<tl::expected<std::string, Response>> rotate(
-    Context& context, const Request& request, SubscriptionId id, DurationMs overlap_ms,
-    std::optional<Version> if_version = std::nullopt) {
-  auto drawing = secret_for(context, request, id);
-  const auto drawn = co_await std::move(drawing);
-  if (!drawn) co_return tl::unexpected{drawn.error()};
-  const std::string& secret = drawn->text;
-  if (drawn->is_current) co_return secret;
+RouteTask<std::string> rotate(Context& context, const Request& request, SubscriptionId id,
+                              DurationMs overlap_ms,
+                              std::optional<Version> if_version = std::nullopt) {
+  const auto drawn = co_await secret_for(context, request, id);
+  const std::string& secret = drawn.text;
+  if (drawn.is_current) co_return secret;
   auto sealed = seal(context.market.subscriptions.webhooks().key, secret);
   if (sealed.empty()) co_return tl::unexpected{internal_error()};
   Subscription::Command command = Subscription::Rotate{std::move(sealed), overlap_ms};
   const AskOptions options{.deadline = context.deadline(), .if_version = if_version};
-  auto asking =
-      ask<Subscription>(context.market.subscriptions, std::move(id), std::move(command), options);
-  const auto rotated = co_await std::move(asking);
+  const auto rotated = co_await attempt(
+      context.market.subscriptions.ask(std::move(id), std::move(command), options));
   if (!rotated && is(rotated.error(), Rejection::already_exists))
     co_return tl::unexpected{problem(Complaints{
         {code::invalid_parameter,
@@ -168,6 +138,7 @@ asio::awaitable<tl::expected<std::string, Response>> rotate(
 }
 
 // One that this node is about to make: no list shows it yet, so many at once would pass the limit.
+// It may outlive its request, and touches only the door, which outlives the front.
 class Making {
  public:
   Making(BeingMade& all, const SubscriptionId& id) : all_(all) {
@@ -202,99 +173,68 @@ bool needs_secret(const Subscription::State& subscription) {
 
 // Of a webhook that has none; empty: it needs none, or has one. Copies of a service may make it at
 // the same moment: one of them draws the secret, and it is the one that counts.
-asio::awaitable<tl::expected<std::string, Response>> draw_first_secret(Context& context,
-                                                                       const Request& request,
-                                                                       SubscriptionId id,
-                                                                       Seen<Subscription> now) {
+RouteTask<std::string> draw_first_secret(Context& context, const Request& request,
+                                         SubscriptionId id, Seen<Subscription> now) {
   while (needs_secret(*now.state)) {
-    auto rotating = rotate(context, request, id, 0, now.version);
-    auto secret = co_await std::move(rotating);
+    auto secret = co_await attempt(rotate(context, request, id, 0, now.version));
     if (secret || secret.error().status != 412) co_return secret;
-    auto looking_again = get<Subscription>(context.market.subscriptions, id, context.deadline());
-    auto seen = co_await std::move(looking_again);
-    if (!seen) co_return tl::unexpected{problem(seen.error())};
-    now = *std::move(seen);
+    now = co_await context.market.subscriptions.get(id, context.deadline());
   }
   co_return std::string{};
 }
 
-// An answer: there are as many as there may be, with those that are being made.
-asio::awaitable<std::optional<Response>> refuse_one_more(Context& context, const Making& making) {
-  auto counting = rows_of(context, std::nullopt);
-  const auto rows = co_await std::move(counting);
-  if (!rows) co_return problem(rows.error());
-  if (making.count_others(*rows) < context.market.subscriptions.limits().subscriptions_max)
-    co_return std::nullopt;
-  co_return error_response(409, code::too_many_subscriptions,
-                           "The subscription limit is reached: delete one first");
+// Refuses if there are as many as there may be, with those that are being made.
+RouteTask<> refuse_one_more(Context& context, const Making& making) {
+  const auto rows = co_await context.market.subscriptions.subscriptions(std::nullopt);
+  if (making.count_others(rows) < context.market.subscriptions.limits().subscriptions_max)
+    co_return {};
+  co_return tl::unexpected{error_response(409, code::too_many_subscriptions,
+                                          "The subscription limit is reached: delete one first")};
 }
 
 // PUT /api/subscriptions/:id {subjects, url?, from?, ackWaitMs?, inFlightMax?, deliveriesMax?,
 // behindLetters?}  ->  201 | 200 | 400 | 401 | 403 | 409 | 410 | 503
-asio::awaitable<Response> put_subscription(Context& context, const Request& request) {
-  auto asking = told_by(
-      context, request,
-      {"subjects", "url", "from", "ackWaitMs", "inFlightMax", "deliveriesMax", "behindLetters"});
-  auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
+Reply put_subscription(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{
+      "subjects", "url", "from", "ackWaitMs", "inFlightMax", "deliveriesMax", "behindLetters"};
+  auto meant = co_await told_by(context, request, fields);
   const auto& limits = context.market.subscriptions.limits();
-  auto definition = read_definition(meant->body, limits, context.market.subscriptions.webhooks(),
-                                    meant->caller.grant.subjects);
-  if (!definition) co_return problem(definition.error());
-  auto begin = read_start(meant->body);
-  if (!begin) co_return problem(begin.error());
+  auto definition = co_await read_definition(
+      meant.body, limits, context.market.subscriptions.webhooks(), meant.caller.grant.subjects);
+  auto begin = co_await read_start(meant.body);
   auto& door = context.market.subscriptions;
-  auto looking = look_once(context, *meant);
-  auto refusal = co_await std::move(looking);
-  if (refusal) co_return *std::move(refusal);
-  const Known& known = *meant->known;
+  co_await look_once(context, meant);
+  const Known& known = *meant.known;
   // Who does not say where it began does not want it elsewhere. With its places: should it be
   // deleted meanwhile this one begins there, too, and not at the beginning of all.
-  const bool says_where = !meant->body.value("from", nlohmann::json{}).is_null();
-  const bool goes_on = known && (!says_where || known->state->may_begin(begin->from));
+  const bool says_where = !meant.body.value("from", nlohmann::json{}).is_null();
+  const bool goes_on = known && (!says_where || known->state->may_begin(begin.from));
   Subscription::Start start = goes_on ? known->state->start : Subscription::Start{};
   std::optional<Making> making;
   if (!known) {
-    making.emplace(door.being_made(), meant->id);
-    auto counting = refuse_one_more(context, *making);
-    refusal = co_await std::move(counting);
-    if (refusal) co_return *std::move(refusal);
+    making.emplace(door.being_made(), meant.id);
+    co_await refuse_one_more(context, *making);
   }
-  if (!goes_on) {
-    auto finding = find_start(context, *std::move(begin));
-    auto found = co_await std::move(finding);
-    if (!found) co_return std::move(found.error());
-    start = *std::move(found);
-  }
-  auto ending = result_of(context.market.subscriptions, &SubscriptionDoor::end_of_log);
-  auto end = co_await std::move(ending);
-  if (!end) co_return problem(end.error());
+  if (!goes_on) start = co_await find_start(context, std::move(begin));
+  auto end = co_await context.market.subscriptions.end_of_log();
   Subscription::Command command =
-      Subscription::Put{*std::move(definition), std::move(start), *std::move(end)};
-  auto putting = ask<Subscription>(door, meant->id, std::move(command), context.ask_options());
-  const auto put = co_await std::move(putting);
+      Subscription::Put{std::move(definition), std::move(start), std::move(end)};
+  const auto put = co_await attempt(door.ask(meant.id, std::move(command), context.ask_options()));
   if (!put && is(put.error(), Rejection::already_exists))
     co_return error_response(409, code::subscription_differs,
                              "The subscription already exists with a different start position, or "
                              "its subjects were changed too often: delete it first, or replay it");
   if (!put) co_return problem(put.error());
-  auto drawing = draw_first_secret(context, request, meant->id, *put);
-  auto secret = co_await std::move(drawing);
-  if (!secret) co_return std::move(secret.error());
-  auto answering = answer_subscription(context, meant->id, known ? 200 : 201, *std::move(secret));
-  co_return co_await std::move(answering);
+  auto secret = co_await draw_first_secret(context, request, meant.id, *put);
+  const int status = known ? 200 : 201;
+  co_return co_await answer_subscription(context, meant.id, status, std::move(secret));
 }
 
-asio::awaitable<Response> replay_subscription(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto drawing = secret_for(context, request, meant->id);
-  const auto secret = co_await std::move(drawing);
-  if (!secret) co_return secret.error();
-  const std::string shown = secret->is_current ? secret->text : "";
-  auto answering = answer_subscription(context, meant->id, 200, shown);
-  co_return co_await std::move(answering);
+Reply replay_subscription(Context& context, const Request& request) {
+  const auto meant = co_await meant_by(context, request);
+  const auto secret = co_await secret_for(context, request, meant.id);
+  const std::string shown = secret.is_current ? secret.text : "";
+  co_return co_await answer_subscription(context, meant.id, 200, shown);
 }
 
 Response secret_response(const std::string& secret) {
@@ -303,50 +243,36 @@ Response secret_response(const std::string& secret) {
                       }));
 }
 
-asio::awaitable<Response> replay_rotation(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto drawing = draw_secret(context, request, "whsec_");
-  const auto secret = co_await std::move(drawing);
-  co_return secret ? secret_response(*secret) : secret.error();
+Reply replay_rotation(Context& context, const Request& request) {
+  co_await meant_by(context, request);
+  const auto secret = co_await draw_secret(context, request, "whsec_");
+  co_return secret_response(secret);
 }
 
 // POST /api/subscriptions/:id/rotate {overlapMs?}  ->  200 {secret} | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> post_rotate(Context& context, const Request& request) {
-  auto asking = told_by(context, request, {"overlapMs"});
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
+Reply post_rotate(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{"overlapMs"};
+  const auto meant = co_await told_by(context, request, fields);
   constexpr DurationMs day = 86'400'000;
-  const auto overlap_ms = read_number(meant->body, "overlapMs", 0, 7 * day, day);
-  if (!overlap_ms) co_return problem(overlap_ms.error());
-  auto rotating = rotate(context, request, meant->id, *overlap_ms);
-  const auto secret = co_await std::move(rotating);
-  if (!secret) co_return secret.error();
-  co_return secret_response(*secret);
+  const auto overlap_ms = co_await read_number(meant.body, "overlapMs", 0, 7 * day, day);
+  const auto secret = co_await rotate(context, request, meant.id, overlap_ms);
+  co_return secret_response(secret);
 }
 
 // DELETE /api/subscriptions/:id  ->  204 | 401 | 403 | 404 | 503
-asio::awaitable<Response> delete_subscription(Context& context, const Request& request) {
-  auto asking = meant_by(context, request);
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto telling = tell<Subscription>(context, meant->id, Subscription::Delete{});
-  co_return co_await std::move(telling);
+Reply delete_subscription(Context& context, const Request& request) {
+  const auto meant = co_await meant_by(context, request);
+  co_return co_await tell<Subscription>(context, meant.id, Subscription::Delete{});
 }
 
 // POST /api/subscriptions/:id/replay {from?}  ->  204 | 400 | 401 | 403 | 404 | 410 | 503
-asio::awaitable<Response> post_replay(Context& context, const Request& request) {
-  auto asking = told_by(context, request, {"from"});
-  const auto meant = co_await std::move(asking);
-  if (!meant) co_return meant.error();
-  auto begin = read_start(meant->body);
-  if (!begin) co_return problem(begin.error());
-  auto finding = find_start(context, *std::move(begin));
-  auto start = co_await std::move(finding);
-  if (!start) co_return std::move(start.error());
-  auto telling = tell<Subscription>(context, meant->id, Subscription::Replay{*std::move(start)});
-  co_return co_await std::move(telling);
+Reply post_replay(Context& context, const Request& request) {
+  const std::vector<std::string_view> fields{"from"};
+  const auto meant = co_await told_by(context, request, fields);
+  auto begin = co_await read_start(meant.body);
+  auto start = co_await find_start(context, std::move(begin));
+  Subscription::Command command = Subscription::Replay{std::move(start)};
+  co_return co_await tell<Subscription>(context, meant.id, std::move(command));
 }
 
 }  // namespace

@@ -33,14 +33,13 @@ void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State&
 }
 
 // GET /api/admin/tokens?limit&after  ->  200 | 400 | 401 | 404 | 503
-asio::awaitable<Response> list_tokens(Context& context, const Request& request) {
+Reply list_tokens(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
 
   const ListScope scope{std::string{tokens_path}, context.history()};
   auto page_request = read_page(request, context.options.pages, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto reading = result_of(context.market.subscriptions, &SubscriptionDoor::tokens, *page_request);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.subscriptions.tokens(*page_request));
   if (!page) co_return list_problem(page.error());
   auto response = private_json(200, json_of([&](JsonWriter& json) {
                                  json.array(page->rows, [](JsonWriter& each, const auto& row) {
@@ -53,47 +52,37 @@ asio::awaitable<Response> list_tokens(Context& context, const Request& request) 
 
 // POST /api/admin/tokens {service, subjects?, scopes?, expiresInMs?}  ->  201 | 400 | 401 | 404 |
 // 409 | 503. The only answer that has the token.
-asio::awaitable<Response> post_token(Context& context, const Request& request) {
+Reply post_token(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
 
   auto unknown = unknown_parameters(request, {});
   if (!unknown.empty()) co_return problem(std::move(unknown));
-  const auto body = parse_object(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto grant = read_grant(*body, context.market.now());
-  if (!grant) co_return problem(grant.error());
-  if (!all_nodes_read_scopes(grant->scopes))
+  const auto body = co_await parse_object(request, context.options.body);
+  auto grant = co_await read_grant(body, context.market.now());
+  if (!all_nodes_read_scopes(grant.scopes))
     co_return error_response(409,
                              "Not all nodes support the scope cluster yet: upgrade them first");
-  auto drawing = draw_secret(context, request, token_prefix);
-  const auto secret = co_await std::move(drawing);
-  if (!secret) co_return secret.error();
-  const TokenId id = id_of_token(*secret);
-  ServiceToken::Command command = ServiceToken::Issue{*std::move(grant)};
-  auto asking = ask<ServiceToken>(context.market.subscriptions, id, std::move(command),
-                                  context.ask_options());
-  auto token = co_await std::move(asking);
-  if (!token && is(token.error(), Rejection::already_exists)) {  // a repeat
-    auto reading = get<ServiceToken>(context.market.subscriptions, id, context.deadline());
-    token = co_await std::move(reading);
-  }
+  const auto secret = co_await draw_secret(context, request, token_prefix);
+  const TokenId id = id_of_token(secret);
+  ServiceToken::Command command = ServiceToken::Issue{std::move(grant)};
+  auto token = co_await attempt(
+      context.market.subscriptions.ask(id, std::move(command), context.ask_options()));
+  if (!token && is(token.error(), Rejection::already_exists))  // a repeat
+    token = co_await attempt(context.market.subscriptions.get(id, context.deadline()));
   if (!token) co_return problem(token.error());
   co_return json_response(
-      201, json_of([&](JsonWriter& json) { write_token(json, id, *token->state, *secret); }));
+      201, json_of([&](JsonWriter& json) { write_token(json, id, *token->state, secret); }));
 }
 
 // DELETE /api/admin/tokens/:id  ->  204 | 401 | 404 | 503
-asio::awaitable<Response> delete_token(Context& context, const Request& request) {
+Reply delete_token(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   TokenId id;
   const auto bytes = from_hex(request.path_param("id"));
   if (!bytes || bytes->size() != id.bytes.size()) co_return not_found();
   std::copy(bytes->begin(), bytes->end(), id.bytes.begin());
   ServiceToken::Command command = ServiceToken::Revoke{};
-  auto asking = ask<ServiceToken>(context.market.subscriptions, id, std::move(command),
-                                  context.ask_options());
-  const auto token = co_await std::move(asking);
-  if (!token) co_return problem(token.error());
+  co_await context.market.subscriptions.ask(id, std::move(command), context.ask_options());
   hear_of_revocation(context, id);
   co_return no_content();
 }

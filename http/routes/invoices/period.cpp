@@ -43,24 +43,16 @@ Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::st
 }  // namespace
 }  // namespace report_period
 
-asio::awaitable<tl::expected<ReportPeriod, Response>> period_for(Context& context,
-                                                                 const Request& request,
-                                                                 Action action) {
-  auto asking_who = seller_for(context, request, action);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return tl::unexpected{seller.error()};
+RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action) {
+  const auto seller = co_await seller_for(context, request, action);
   std::string zone{request.query_param("timeZone").value_or("")};
   if (zone.empty()) {
-    auto reading =
-        result_of(context.market.invoices, &InvoiceService::get, *seller, context.deadline());
-    const auto invoicer = co_await std::move(reading);
+    const auto invoicer = co_await attempt(context.market.invoices.get(seller, context.deadline()));
     if (!invoicer && !is(invoicer.error(), Rejection::not_found))
       co_return tl::unexpected{problem(invoicer.error())};
     zone = invoicer ? invoicer->state->details.time_zone : "UTC";
   }
-  auto period = report_period::read_days(request, *seller, std::move(zone));
-  if (!period) co_return tl::unexpected{problem(period.error())};
-  co_return *std::move(period);
+  co_return co_await report_period::read_days(request, seller, std::move(zone));
 }
 
 }  // namespace usher::http

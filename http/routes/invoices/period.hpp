@@ -18,7 +18,6 @@ struct ReportPeriod {
 
 // Days are those of ?timeZone=, or else of the seller's invoice details, or else of UTC. Otherwise
 // 400, 401, 403 or 503.
-[[nodiscard]] asio::awaitable<tl::expected<ReportPeriod, Response>> period_for(
-    Context& context, const Request& request, Action action);
+RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action);
 
 }  // namespace usher::http

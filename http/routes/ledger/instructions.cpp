@@ -1,6 +1,5 @@
 // What the operator decides about money: instructions for an order or a show, and a payout run.
 #include <array>
-#include <utility>
 
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
@@ -45,23 +44,15 @@ tl::expected<KnownInstruction, Response> read_instruction(const Context& context
 
 // POST /api/admin/orders/:id/instructions {instruction, reason}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> post_for_order(Context& context, const Request& request) {
-  const auto told = read_instruction(context, request);
-  if (!told) co_return told.error();
+Reply post_for_order(Context& context, const Request& request) {
+  const auto told = co_await read_instruction(context, request);
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = get<Order>(context.market.orders, *id, context.deadline());
-  const auto found = co_await std::move(reading);
-  if (!found) co_return problem(found.error());
-  auto auditing = refuse_unless_audited(context, request, told->action, id->hex());
-  const auto refusal = co_await std::move(auditing);
-  if (refusal) co_return *refusal;
-  auto instructing =
-      result_of(instruct_order(context.call_by(Principal::the_operator()), *id, told->instruction));
-  const auto order = co_await std::move(instructing);
-  if (!order) co_return problem(order.error());
-  auto rendering = render_sale(context, *id, *order, {.is_seller = true, .is_operator = true});
-  co_return co_await std::move(rendering);
+  co_await context.market.orders.get(*id, context.deadline());
+  co_await refuse_unless_audited(context, request, told.action, id->hex());
+  const auto order =
+      co_await instruct_order(context.call_by(Principal::the_operator()), *id, told.instruction);
+  co_return co_await render_sale(context, *id, order, {.is_seller = true, .is_operator = true});
 }
 
 // Work of many steps may have taken effect before one of them failed.
@@ -79,33 +70,27 @@ Response changed_orders(std::size_t count) {
 
 // POST /api/admin/shows/:id/instructions {instruction, reason}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> post_for_show(Context& context, const Request& request) {
-  const auto told = read_instruction(context, request);
-  if (!told) co_return told.error();
+Reply post_for_show(Context& context, const Request& request) {
+  const auto told = co_await read_instruction(context, request);
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = get<Show>(context.market.shows, *id, context.deadline());
-  const auto show = co_await std::move(reading);
-  if (!show) co_return problem(show.error());
-  auto auditing = refuse_unless_audited(context, request, told->action, id->hex());
-  const auto refusal = co_await std::move(auditing);
-  if (refusal) co_return *refusal;
+  co_await context.market.shows.get(*id, context.deadline());
+  co_await refuse_unless_audited(context, request, told.action, id->hex());
   end_turn(request);
-  auto instructing =
-      result_of(instruct_show(context.call_by(Principal::the_operator()), *id, told->instruction));
-  const auto changed = co_await std::move(instructing);
+  const auto changed = co_await attempt(
+      instruct_show(context.call_by(Principal::the_operator()), *id, told.instruction));
   co_return changed ? changed_orders(*changed) : partly_done(changed.error());
 }
 
-asio::awaitable<Response> replay_for_show(Context&, const Request&) { co_return changed_orders(0); }
+Reply replay_for_show(Context&, const Request&) { co_return changed_orders(0); }
 
 // POST /api/admin/payouts  ->  204 | 400 | 401 | 409 | 503
-asio::awaitable<Response> post_payouts(Context& context, const Request& request) {
+Reply post_payouts(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!context.options.connect) co_return without_connect();
   end_turn(request);
-  auto settling = result_of(settle_with_all(context.call_by(Principal::the_operator())));
-  const auto settled = co_await std::move(settling);
+  const auto settled =
+      co_await attempt(settle_with_all(context.call_by(Principal::the_operator())));
   co_return settled ? no_content() : partly_done(settled.error());
 }
 

@@ -20,25 +20,21 @@ constexpr int page_parts_max = 64;
 constexpr std::uint64_t page_records = 16'384;  // most records of the journal have no entry
 
 // GET /api/admin/ledger  ->  200 | 401 | 503
-asio::awaitable<Response> get_ledger(Context& context, const Request& request) {
+Reply get_ledger(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto reading = result_of(read_overview(context.call_by(Principal::the_operator()),
-                                         /*was_restored=*/context.history() != 0));
-  const auto overview = co_await std::move(reading);
-  if (!overview) co_return problem(overview.error());
-  co_return private_json(200, overview_json(*overview, context.options.currency()));
+  const auto overview = co_await read_overview(context.call_by(Principal::the_operator()),
+                                               /*was_restored=*/context.history() != 0);
+  co_return private_json(200, overview_json(overview, context.options.currency()));
 }
 
 // GET /api/admin/ledger/{debts,disputes,held,stranded}  ->  200 | 400 | 401 | 410 | 503
-asio::awaitable<Response> get_list(MoneyList list, std::string_view path, Context& context,
-                                   const Request& request) {
+Reply get_list(MoneyList list, std::string_view path, Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const ListScope scope{std::string{path}, context.history()};
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading =
-      result_of(context.market.ledger, &LedgerService::orders_in, list, UserId{}, *wanted);
-  const auto page = co_await std::move(reading);
+  const UserId any_payee;
+  const auto page = co_await attempt(context.market.ledger.orders_in(list, any_payee, *wanted));
   if (!page) co_return list_problem(page.error());
   const HoldingLimit limit{context.options.holding_limit_ms};
   auto response = private_json(200, money_list_json(list, page->rows, limit, context.market.now(),
@@ -66,7 +62,7 @@ std::optional<EntryPlace> parse_entry_place(const std::string& text) {
 }
 
 // GET /api/admin/ledger/entries?after  ->  200 | 400 | 401 | 410 | 503
-asio::awaitable<Response> list_entries(Context& context, const Request& request) {
+Reply list_entries(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (auto unknown = unknown_parameters(request, {"after"}); !unknown.empty())
     co_return problem(std::move(unknown));
@@ -87,15 +83,13 @@ asio::awaitable<Response> list_entries(Context& context, const Request& request)
   for (int parts = 0; place.shard < ledger.shard_count() && entries < page_entries &&
                       records < page_records && parts < page_parts_max;
        ++parts) {
-    auto reading = result_of(ledger, &LedgerService::read, place.shard, place.from);
-    const auto part = co_await std::move(reading);
-    if (!part) co_return problem(part.error());
-    for (const LedgerLine& line : part->lines)
+    const auto part = co_await ledger.read(place.shard, place.from);
+    for (const LedgerLine& line : part.lines)
       write_ledger_line(json, line, context.options.currency());
-    entries += part->lines.size();
-    records += part->records_read;
-    if (!part->next) ++place.shard;
-    place.from = part->next.value_or(0);
+    entries += part.lines.size();
+    records += part.records_read;
+    if (!part.next) ++place.shard;
+    place.from = part.next.value_or(0);
   }
   json.end_array();
   auto response = private_json(200, std::move(body));

@@ -1,6 +1,4 @@
 // A payee's balance and statements, for the payee and the operator.
-#include <utility>
-
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/sellers.hpp"
@@ -12,46 +10,35 @@ namespace statement_routes {
 namespace {
 
 // GET /api/seller/balance  ->  200 | 401 | 503
-asio::awaitable<Response> get_balance(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::view_money);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply get_balance(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::view_money);
   const LedgerService& ledger = context.market.ledger;
-  auto looking = result_of(ledger, &LedgerService::get_payee, *seller, context.deadline());
-  const auto payee = co_await std::move(looking);
+  const auto payee = co_await attempt(ledger.get_payee(seller, context.deadline()));
   if (!payee && !is(payee.error(), Rejection::not_found)) co_return problem(payee.error());
-  auto reading = result_of(ledger, &LedgerService::months_of, *seller);
-  const auto months = co_await std::move(reading);
-  if (!months) co_return problem(months.error());
+  const auto months = co_await ledger.months_of(seller);
   Payouts payouts;
   if (payee && payee->state->payouts) payouts = *payee->state->payouts;
   const PayoutPolicy policy{context.options.connect, context.options.payout_delay_ms};
-  co_return private_json(200, balance_json(*months, payouts, policy, context.options.currency()));
+  co_return private_json(200, balance_json(months, payouts, policy, context.options.currency()));
 }
 
-asio::awaitable<Response> statements_of(Context& context, UserId payee) {
-  auto reading = result_of(context.market.ledger, &LedgerService::months_of, payee);
-  const auto months = co_await std::move(reading);
-  if (!months) co_return problem(months.error());
-  co_return private_json(200, statements_json(*months, context.options.currency()));
+Reply statements_of(Context& context, UserId payee) {
+  const auto months = co_await context.market.ledger.months_of(payee);
+  co_return private_json(200, statements_json(months, context.options.currency()));
 }
 
 // GET /api/seller/statements  ->  200 | 401 | 503
-asio::awaitable<Response> get_own_statements(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::view_money);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  auto answering = statements_of(context, *seller);
-  co_return co_await std::move(answering);
+Reply get_own_statements(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::view_money);
+  co_return co_await statements_of(context, seller);
 }
 
 // GET /api/admin/accounts/:id/statements  ->  200 | 401 | 503
 // A seller whose session was signed elsewhere has no account, so none is looked up.
-asio::awaitable<Response> get_account_statements(Context& context, const Request& request) {
+Reply get_account_statements(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const UserId payee{std::string{request.path_param("id")}};
-  auto answering = statements_of(context, payee);
-  co_return co_await std::move(answering);
+  co_return co_await statements_of(context, payee);
 }
 
 }  // namespace

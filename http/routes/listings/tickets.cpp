@@ -26,7 +26,6 @@
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
@@ -39,14 +38,6 @@ Response ticket_response(const Context& context, int status, const TicketId& id,
                     }));
   response.header("ETag", version_etag(version));
   return response;
-}
-
-asio::awaitable<Answered<Offered>> offer(Market& market, Ticket::Listing listing, MadeOnce once) {
-  auto start = [&market, listing = std::move(listing),
-                once = std::move(once)](Callback<Offered> done) mutable {
-    offer_ticket(market, std::move(listing), std::move(once), std::move(done));
-  };
-  return answer_of<Offered>(std::move(start));
 }
 
 Response ticket_list(const Currency& currency, const Page<TicketRow>& page) {
@@ -85,8 +76,7 @@ using FirstPages = SharedCalls<Answered<RenderedPage>>;
 
 // In a rush everybody opens the first page, so concurrent requests for it share one read and one
 // encoding. Shared reads queue as a client of their own: nobody waits behind another's backlog.
-asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPages& first_pages,
-                                                      TicketSearch search) {
+Task<RenderedPage> page_for_sale(Context& context, FirstPages& first_pages, TicketSearch search) {
   std::string key;
   if (search.text.empty() && !search.page.after && !search.may_be_stale &&
       search.page.limit <= shared_rows_max) {
@@ -96,8 +86,8 @@ asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPag
   }
   auto read = [&market = context.market, currency = context.options.currency(),
                search = std::move(search)](Callback<RenderedPage> done) {
-    market.tickets.tickets_for_sale(
-        search, [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
+    market.tickets.tickets_for_sale(search).start(
+        [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
           if (!page) return done(tl::unexpected{std::move(page.error())});
           done(RenderedPage{ticket_list(currency, *page), page->next});
         });
@@ -106,41 +96,35 @@ asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPag
                 read = std::move(read)](Callback<RenderedPage> done) {
     key.empty() ? read(std::move(done)) : first_pages.call(key, read, std::move(done));
   };
-  return answer_of<RenderedPage>(std::move(start));
+  return from_callback<RenderedPage>(std::move(start));
 }
 
 // GET /api/tickets?limit&after&q&sort&consistency  ->  200 | 400 | 410 | 503
-asio::awaitable<Response> list_tickets(FirstPages& first_pages, Context& context,
-                                       const Request& request) {
+Reply list_tickets(FirstPages& first_pages, Context& context, const Request& request) {
   const auto& limits = context.options.pages;
   const auto scope = scope_of(context.history(), request, "/api/tickets");
   auto search = read_search(request, limits, scope);
   if (!search) co_return list_problem(search.error());
-  const auto age = age_for(context, request);
-  if (!age) co_return age.error();
-  search->may_be_stale = age->has_value();
+  const auto age = co_await age_for(context, request);
+  search->may_be_stale = age.has_value();
   search->page.may_be_partial = prefers_partial(request);
-  auto reading = page_for_sale(context, first_pages, std::move(*search));
-  auto page = co_await std::move(reading);
+  auto page = co_await attempt(page_for_sale(context, first_pages, std::move(*search)));
   if (!page) co_return list_problem(page.error());
   auto response = std::move(page->response);
   add_next_link(response, request, "/api/tickets", scope, page->next, limits);
-  co_return of_age(*age, std::move(response));
+  co_return of_age(age, std::move(response));
 }
 
 // GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 410 | 503
-asio::awaitable<Response> list_my_tickets(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::view_draft);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply list_my_tickets(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::view_draft);
   const auto& limits = context.options.pages;
-  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", seller->text);
+  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", seller.text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
   page_request->may_be_partial = prefers_partial(request);
-  auto reading = result_of(context.market.tickets, &TicketService::tickets_of, *seller,
-                           std::move(*page_request));
-  const auto page = co_await std::move(reading);
+  const auto page =
+      co_await attempt(context.market.tickets.tickets_of(seller, std::move(*page_request)));
   if (!page) co_return list_problem(page.error());
   auto response = ticket_list(context.options.currency(), *page);
   response.header("Cache-Control", "private, no-cache");
@@ -149,88 +133,68 @@ asio::awaitable<Response> list_my_tickets(Context& context, const Request& reque
 }
 
 // GET /api/tickets/:id?consistency  ->  200 | 400 | 404 | 503
-asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
+Reply get_ticket(Context& context, const Request& request) {
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const auto age = age_for(context, request);
-  if (!age) co_return age.error();
+  const auto age = co_await age_for(context, request);
   Answered<Seen<Ticket>> ticket;
   if (auto known = context.market.tickets.peek(*id)) {
     ticket = *std::move(known);
   } else {
-    auto asking =
-        *age ? result_of(context.market.tickets, &TicketService::get_stale, *id, context.deadline())
-             : get<Ticket>(context.market.tickets, *id, context.deadline());
-    ticket = co_await std::move(asking);
+    auto asking = age ? context.market.tickets.get_stale(*id, context.deadline())
+                      : context.market.tickets.get(*id, context.deadline());
+    ticket = co_await attempt(std::move(asking));
   }
-  if (!ticket) co_return of_age(*age, problem(ticket.error()));
-  if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(*age, not_found());
-  co_return of_age(*age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
+  if (!ticket) co_return of_age(age, problem(ticket.error()));
+  if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(age, not_found());
+  co_return of_age(age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
 }
 
 // GET /api/tickets/:id/history?limit&after  ->  200 | 400 | 404 | 503
-asio::awaitable<Response> get_ticket_history(Context& context, const Request& request) {
+Reply get_ticket_history(Context& context, const Request& request) {
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const auto page = read_history_page(request, context.options.pages);
-  if (!page) co_return problem(page.error());
-  auto reading = history<Ticket>(context.market.tickets, *id,
-                                 Piece{page->after, page->limit, client_key(request.client)});
-  auto entries = co_await std::move(reading);
-  if (!entries) co_return problem(entries.error());
+  const auto page = co_await read_history_page(request, context.options.pages);
+  const Piece piece{page.after, page.limit, client_key(request.client)};
+  auto entries = co_await context.market.tickets.history(*id, piece);
   // Events after a takedown have no title to hide, so only a later one needs to be looked for.
-  bool is_hidden = !entries->empty() && entries->back().state.taken_down;
-  if (entries->empty() || entries->size() == page->limit) {
-    auto asking = get<Ticket>(context.market.tickets, *id, context.deadline());
-    const auto ticket = co_await std::move(asking);
-    if (!ticket) co_return problem(ticket.error());
-    is_hidden = ticket->state->taken_down;
+  bool is_hidden = !entries.empty() && entries.back().state.taken_down;
+  if (entries.empty() || entries.size() == page.limit) {
+    const auto ticket = co_await context.market.tickets.get(*id, context.deadline());
+    is_hidden = ticket.state->taken_down;
   }
   if (is_hidden)
-    for (auto& entry : *entries) entry.state.listing.title = Ticket::removed_title;
+    for (auto& entry : entries) entry.state.listing.title = Ticket::removed_title;
   const auto write_one = [&](JsonWriter& json, const HistoryEntry<Ticket>& entry) {
     write_entry(json, *id, entry, context.options.currency());
   };
   auto response =
-      json_response(200, json_of([&](JsonWriter& json) { json.array(*entries, write_one); }));
-  if (entries->size() == page->limit)
+      json_response(200, json_of([&](JsonWriter& json) { json.array(entries, write_one); }));
+  if (entries.size() == page.limit)
     response.header("Link",
                     next_link("/api/tickets/" + id->hex() + "/history",
-                              {{"limit", std::to_string(page->limit)},
-                               {"after", std::to_string(outside(entries->back().version))}}));
+                              {{"limit", std::to_string(page.limit)},
+                               {"after", std::to_string(outside(entries.back().version))}}));
   co_return response;
 }
 
 // POST /api/tickets {title, price}  ->  201 | 400 | 401 | 422 | 503
-asio::awaitable<Response> post_ticket(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::manage_listing);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto offered = validate_offer(*body, context.options.validation, OfferRule::create);
-  if (!offered) co_return problem(offered.error());
-  if (context.options.sellers_need_approval) {
-    auto checking = result_of(require_approval(context.call_by(*seller), *seller, std::string{}));
-    const auto approved = co_await std::move(checking);
-    if (!approved) co_return problem(approved.error());
-  }
-  if (context.options.connect) {
-    auto checking = refuse_unready_seller(context, *seller);
-    const auto refusal = co_await std::move(checking);
-    if (refusal) co_return *refusal;
-  }
-  auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+Reply post_ticket(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+  const auto offered = co_await validate_offer(body, context.options.validation, OfferRule::create);
+  if (context.options.sellers_need_approval)
+    co_await require_approval(context.call_by(seller), seller, "");
+  if (context.options.connect) co_await refuse_unready_seller(context, seller);
+  auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
-  const std::string price = to_decimal(offered->price, context.options.currency());
-  auto once = once_of(*key, request, seller->text, "POST /api/tickets", {offered->title, price},
+  const std::string price = to_decimal(offered.price, context.options.currency());
+  auto once = once_of(key, request, seller.text, "POST /api/tickets", {offered.title, price},
                       context.deadline());
-  auto offering = offer(context.market, {*seller, offered->title, offered->price}, std::move(once));
-  const auto ticket = co_await std::move(offering);
-  if (!ticket) co_return problem(ticket.error());
-  auto response = ticket_response(context, 201, ticket->id, 1, ticket->state);
-  response.header("Location", "/api/tickets/" + ticket->id.hex());
+  Ticket::Listing listing{seller, offered.title, offered.price};
+  const auto ticket = co_await offer_ticket(context.market, std::move(listing), std::move(once));
+  auto response = ticket_response(context, 201, ticket.id, 1, ticket.state);
+  response.header("Location", "/api/tickets/" + ticket.id.hex());
   co_return response;
 }
 
@@ -255,88 +219,78 @@ Version version_in(const RequestKey::AnyId& bytes) {
 // earlier request has made it, however far the ticket has moved on. When it is somebody else's, the
 // next try is made on the newest version, and remembered by itself; so is one that names another
 // version than a request before it, which was refused.
-asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& request,
-                                                  std::string key, TicketId id, Ticket::Edit edit,
-                                                  std::optional<Version> if_version) {
+// The edit's own refusal is given as a value, because the caller looks at its reason.
+RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& request,
+                                            std::string key, TicketId id, Ticket::Edit edit,
+                                            std::optional<Version> if_version) {
   Market& market = context.market;
   const Ticket::Listing wanted{edit.editor, edit.title, edit.price};
   const Parts parts{id.hex(), edit.title, to_decimal(edit.price, context.options.currency())};
   for (int race = 0;; ++race) {
     Version newest = if_version.value_or(0);
     if (!if_version) {
-      auto looking = get<Ticket>(market.tickets, id, context.deadline());
-      const auto ticket = co_await std::move(looking);
-      if (!ticket) co_return tl::unexpected{ticket.error()};
-      newest = ticket->version;
+      const auto ticket = co_await market.tickets.get(id, context.deadline());
+      newest = ticket.version;
     }
     const auto once =
         once_of(key, request, edit.editor.text, "PUT /api/tickets/:id " + std::to_string(race),
                 parts, context.deadline());
-    auto claiming =
-        result_of(usher::claim(market, once, bytes_of(newest, market.ids.new_ticket_id().bytes())));
-    const auto claim = co_await std::move(claiming);
-    if (!claim) co_return tl::unexpected{claim.error()};
-    const Version version = version_in(claim->id);
+    const auto claim =
+        co_await usher::claim(market, once, bytes_of(newest, market.ids.new_ticket_id().bytes()));
+    const Version version = version_in(claim.id);
 
     // Not on the version that an earlier request has named, when this one names another.
     const bool may_make_it = !if_version || version == newest;
     const AskOptions options{.deadline = context.deadline(),
                              .if_version = may_make_it ? version : never};
-    auto asking = ask<Ticket>(market.tickets, id, Ticket::Command{edit}, options);
-    auto answer = co_await std::move(asking);
+    auto answer = co_await attempt(market.tickets.ask(id, edit, options));
     if (answer || std::holds_alternative<Failure>(answer.error().why)) co_return answer;
 
     // Also for the first to claim: its twin may have come to the ticket before it.
     bool has_moved_on = false;
-    if (claim->is_repeat || !if_version) {
-      auto reading =
-          history<Ticket>(market.tickets, id, Piece{version, 1, client_key(request.client)});
-      const auto behind = co_await std::move(reading);
-      if (!behind) co_return tl::unexpected{behind.error()};
+    if (claim.is_repeat || !if_version) {
+      const Piece piece{version, 1, client_key(request.client)};
+      const auto behind = co_await market.tickets.history(id, piece);
       const auto* made =
-          behind->empty() ? nullptr : std::get_if<Ticket::Edited>(&behind->front().event);
+          behind.empty() ? nullptr : std::get_if<Ticket::Edited>(&behind.front().event);
       if (made && made->listing == wanted)
-        co_return Seen<Ticket>{behind->front().version,
-                               std::make_shared<const Ticket::State>(behind->front().state)};
-      has_moved_on = !behind->empty();
+        co_return Seen<Ticket>{behind.front().version,
+                               std::make_shared<const Ticket::State>(behind.front().state)};
+      has_moved_on = !behind.empty();
     }
-    const bool was_for_another = claim->is_repeat && (!may_make_it || newest == never);
+    const bool was_for_another = claim.is_repeat && (!may_make_it || newest == never);
     const bool is_stale = is(answer.error(), Rejection::stale_version);
     // Whatever is said of the ticket now, the first request may have made it in a later try.
     const bool may_go_on =
-        if_version ? is_stale && was_for_another : is_stale || (claim->is_repeat && has_moved_on);
+        if_version ? is_stale && was_for_another : is_stale || (claim.is_repeat && has_moved_on);
     if (!may_go_on || race == races_max) co_return answer;
   }
 }
 
 // PUT /api/tickets/:id {title, price}  ->  200 | 400 | 401 | 404 | 412 | 422 | 503
-asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::manage_listing);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto offer = validate_offer(*body, context.options.validation, OfferRule::update);
-  if (!offer) co_return problem(offer.error());
-  const auto conditions = conditions_of(request, context.history());
-  if (!conditions) co_return problem(Complaints{conditions.error()});
-  auto key = key_where(context.options.keys_on_every_write, request,
-                       context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+Reply put_ticket(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+  const auto offer = co_await validate_offer(body, context.options.validation, OfferRule::update);
+  const auto conditions = co_await conditions_of(request, context.history());
+  auto key = co_await key_where(context.options.keys_on_every_write, request,
+                                context.options.idempotency_key_length_max);
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto judging = version_to_write<Ticket>(context, context.market.tickets, *id, *conditions);
-  const auto version = co_await std::move(judging);
+  const auto version =
+      co_await attempt(version_to_write<Ticket>(context, context.market.tickets, *id, conditions));
   // A repeat is not to be judged by what the first request has made of the ticket.
-  const bool may_be_repeat = !version && *key && version.error().status == 412;
+  const bool may_be_repeat = !version && key && version.error().status == 412;
   if (!version && !may_be_repeat) co_return version.error();
 
-  Ticket::Edit edit{*seller, offer->title, offer->price};
+  Ticket::Edit edit{seller, offer.title, offer.price};
   const AskOptions options{.deadline = context.deadline(),
                            .if_version = version ? *version : std::optional{never}};
-  auto editing = *key ? edit_once(context, request, **key, *id, std::move(edit), options.if_version)
-                      : ask<Ticket>(context.market.tickets, *id, std::move(edit), options);
-  const auto ticket = co_await std::move(editing);
+  Answered<Seen<Ticket>> ticket;
+  if (key)
+    ticket = co_await edit_once(context, request, *key, *id, std::move(edit), options.if_version);
+  else
+    ticket = co_await attempt(context.market.tickets.ask(*id, std::move(edit), options));
   if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
     co_return version.error();
   if (!ticket) co_return problem(ticket.error());
@@ -344,22 +298,17 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
 }
 
 // DELETE /api/tickets/:id  ->  202 | 204 | 400 | 401 | 404 | 409 | 412 | 503
-asio::awaitable<Response> delete_ticket(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::manage_listing);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto conditions = conditions_of(request, context.history());
-  if (!conditions) co_return problem(Complaints{conditions.error()});
+Reply delete_ticket(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+  const auto conditions = co_await conditions_of(request, context.history());
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto judging = version_to_write<Ticket>(context, context.market.tickets, *id, *conditions);
-  const auto version = co_await std::move(judging);
-  if (!version) co_return version.error();
-  auto asking = amend_ticket(context, *id, Ticket::Withdraw{*seller}, *version);
-  auto ticket = co_await std::move(asking);
+  const auto version =
+      co_await version_to_write<Ticket>(context, context.market.tickets, *id, conditions);
+  const Ticket::Command withdraw = Ticket::Withdraw{seller};
+  auto ticket = co_await attempt(amend_ticket(context, *id, withdraw, version));
   if (!ticket && is(ticket.error(), Rejection::resale_in_progress)) {
-    auto withdrawing = amend_ticket(context, *id, resale_withdrawal(*seller), *version);
-    ticket = co_await std::move(withdrawing);
+    ticket = co_await attempt(amend_ticket(context, *id, resale_withdrawal(seller), version));
     if (ticket && ticket->state->resale) co_return json_response(202, "{}");
   }
   if (!ticket && is(ticket.error(), Rejection::ticket_reserved))

@@ -12,37 +12,24 @@
 
 namespace usher::http {
 
-asio::awaitable<tl::expected<OrganisationRequest, Response>> organisation_request(
-    Context& context, const Request& request) {
-  auto body = organisation_body(request, context.options.body);
-  if (!body) co_return tl::unexpected{problem(body.error())};
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return tl::unexpected{session.error()};
-  OrganisationRequest asked{
-      session->user, {std::string{request.path_param("id")}}, *std::move(body)};
+RouteTask<OrganisationRequest> organisation_request(Context& context, const Request& request) {
+  auto body = co_await organisation_body(request, context.options.body);
+  const auto session = co_await signed_in(context, request);
+  OrganisationRequest asked{session.user, {std::string{request.path_param("id")}}, std::move(body)};
   co_return asked;
 }
 
-asio::awaitable<tl::expected<Seen<Organisation>, Response>> owned_organisation(
-    Context& context, OrganisationRequest asked) {
-  auto judging =
-      result_of(authorise(context.call_by(asked.user), Action::manage_members, asked.seller));
-  const auto allowed = co_await std::move(judging);
-  if (!allowed) co_return tl::unexpected{problem(allowed.error())};
-  auto reading = result_of(read_organisation(context.call_by(asked.user), asked.seller));
-  const auto organisation = co_await std::move(reading);
-  if (!organisation) co_return tl::unexpected{problem(organisation.error())};
-  co_return *organisation;
+RouteTask<Seen<Organisation>> owned_organisation(Context& context, OrganisationRequest asked) {
+  co_await authorise(context.call_by(asked.user), Action::manage_members, asked.seller);
+  co_return co_await read_organisation(context.call_by(asked.user), asked.seller);
 }
 
-asio::awaitable<tl::expected<Seen<Organisation>, Response>> changed_organisation(
-    Context& context, OrganisationRequest asked, Organisation::Command command) {
+RouteTask<Seen<Organisation>> changed_organisation(Context& context, OrganisationRequest asked,
+                                                   Organisation::Command command) {
   const bool adds = std::holds_alternative<Organisation::Invite>(command) ||
                     std::holds_alternative<Organisation::AddKey>(command);
-  auto asking =
-      result_of(change_organisation(context.call_by(asked.user), asked.seller, std::move(command)));
-  const auto changed = co_await std::move(asking);
+  const auto changed = co_await attempt(
+      change_organisation(context.call_by(asked.user), asked.seller, std::move(command)));
   if (changed) co_return *changed;
   if (adds && asked.seller == asked.user && is(changed.error(), Rejection::not_found))
     co_return tl::unexpected{

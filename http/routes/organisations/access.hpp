@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/organisations/founding.hpp"
 #include "http/requests/organisation_request.hpp"
@@ -15,14 +14,12 @@ struct OrganisationRequest {
   UserId seller;  // from the path; empty if that has none
   JsonBody body;
 };
-[[nodiscard]] asio::awaitable<tl::expected<OrganisationRequest, Response>> organisation_request(
-    Context& context, const Request& request);
+RouteTask<OrganisationRequest> organisation_request(Context& context, const Request& request);
 
 // With its record as it is now, for the replay of a write. 401 unless the user is an owner.
-[[nodiscard]] asio::awaitable<tl::expected<Seen<Organisation>, Response>> owned_organisation(
-    Context& context, OrganisationRequest asked);
-[[nodiscard]] asio::awaitable<tl::expected<Seen<Organisation>, Response>> changed_organisation(
-    Context& context, OrganisationRequest asked, Organisation::Command command);
+RouteTask<Seen<Organisation>> owned_organisation(Context& context, OrganisationRequest asked);
+RouteTask<Seen<Organisation>> changed_organisation(Context& context, OrganisationRequest asked,
+                                                   Organisation::Command command);
 
 // The organisation as one of its members sees it in a list.
 [[nodiscard]] Response summary_response(int status, const Organisation::State& organisation,

@@ -1,5 +1,4 @@
 // For the operator: listing, approving and blocking organisations. /api/admin/organisations
-#include <utility>
 
 #include "actors/market/customers/blocking.hpp"
 #include "http/front/json.hpp"
@@ -33,16 +32,14 @@ Response operator_response(const Organisation::State& organisation) {
 }
 
 // GET /api/admin/organisations?limit&after  ->  200 | 400 | 401 | 410 | 503
-asio::awaitable<Response> list_all(Context& context, const Request& request) {
+Reply list_all(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const ListScope scope{std::string{list_path}, context.history()};
   PageLimits limits = context.options.pages;
   limits.unpaged_rows_max = limits.rows_max;
   const auto wanted = read_page(request, limits, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading =
-      result_of(context.market.organisations, &OrganisationService::list, std::nullopt, *wanted);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.organisations.list(std::nullopt, *wanted));
   if (!page) co_return list_problem(page.error());
   const auto write = [](JsonWriter& json, const OrganisationRow& row) {
     write_for_operator(json, row.state);
@@ -53,51 +50,43 @@ asio::awaitable<Response> list_all(Context& context, const Request& request) {
   co_return response;
 }
 
-asio::awaitable<Answered<Seen<Organisation>>> named_in(Context& context, const Request& request) {
-  return result_of(read_organisation(context.call_by(Principal::the_operator()),
-                                     UserId{std::string{request.path_param("id")}}));
+Task<Seen<Organisation>> named_in(Context& context, const Request& request) {
+  return read_organisation(context.call_by(Principal::the_operator()),
+                           UserId{std::string{request.path_param("id")}});
 }
 
-asio::awaitable<Response> replay_ruling(Context& context, const Request& request) {
-  auto reading = named_in(context, request);
-  const auto found = co_await std::move(reading);
-  co_return found ? operator_response(*found->state) : problem(found.error());
+Reply replay_ruling(Context& context, const Request& request) {
+  const auto found = co_await named_in(context, request);
+  co_return operator_response(*found.state);
 }
 
 // POST /api/admin/organisations/:id/{approve,block,unblock} {reason, name?}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> rule(Ruling ruling, AuditAction action, Context& context,
-                               const Request& request) {
+Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const auto body = organisation_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto reading = named_in(context, request);
-  const auto found = co_await std::move(reading);
-  if (!found) co_return problem(found.error());
-  const Organisation::State& before = *found->state;
+  const auto body = co_await organisation_body(request, context.options.body);
+  const auto found = co_await named_in(context, request);
+  const Organisation::State& before = *found.state;
   if (before.is_personal && ruling != Ruling::approve)
     co_return error_response(400, code::invalid_organisation,
                              "This is a user's own organisation: block or unblock the account");
   const bool approves = ruling == Ruling::approve;
-  if (approves && body->find("name") && body->text("name") != before.name)
+  if (approves && body.find("name") && body.text("name") != before.name)
     co_return error_response(409, code::invalid_organisation,
                              "The organisation has another name now: " + before.name);
-  auto auditing = refuse_unless_audited(context, request, action, before.seller.text);
-  const auto refusal = co_await std::move(auditing);
-  if (refusal) co_return *refusal;
+  co_await refuse_unless_audited(context, request, action, before.seller.text);
   const Organisation::Command command = Organisation::Rule{ruling};
   const AskOptions options{context.deadline(),
-                           approves ? std::optional{found->version} : std::nullopt};
-  auto asking = result_of(context.market.organisations, &OrganisationService::ask, before.seller,
-                          command, options);
-  const auto ruled = co_await std::move(asking);
+                           approves ? std::optional{found.version} : std::nullopt};
+  const auto ruled =
+      co_await attempt(context.market.organisations.ask(before.seller, command, options));
   if (!ruled && is(ruled.error(), Rejection::stale_version))
     co_return problem(failed_with(Failure::unavailable).value());  // a repeat checks the name again
   if (!ruled) co_return problem(ruled.error());
   if (approves || before.standing.is_dissolved) co_return operator_response(*ruled->state);
   const auto follow = ruling == Ruling::block ? stop_activity : resume_listings;
-  auto following = result_of(follow(context.call_by(Principal::the_operator()), before.seller));
-  const auto followed = co_await std::move(following);
+  const auto followed =
+      co_await attempt(follow(context.call_by(Principal::the_operator()), before.seller));
   if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
   co_return operator_response(*ruled->state);
 }

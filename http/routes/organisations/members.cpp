@@ -20,53 +20,40 @@ namespace {
 using Asked = OrganisationRequest;
 
 // POST /api/organisations/:id/invitations {email, role}  ->  201 | 400 | 401 | 403 | 409 | 503
-asio::awaitable<Response> invite(bool is_replay, Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const std::string email{without_blanks(asked->body.text("email").value_or(""))};
+Reply invite(bool is_replay, Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const std::string email{without_blanks(asked.body.text("email").value_or(""))};
   if (!is_email(email)) co_return field_error(code::invalid_email, "Email must be valid", "email");
-  const auto role = read_role(asked->body);
-  if (!role) co_return problem(role.error());
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  const InvitationId id{attempt->id};
-  const Organisation::Command command = Organisation::Invite{asked->user, id, *role, email};
-  auto asking = is_replay ? owned_organisation(context, *asked)
-                          : changed_organisation(context, *asked, command);
+  const auto role = co_await read_role(asked.body);
+  const auto claimed = co_await attempt_of(context, request);
+  const InvitationId id{claimed.id};
+  const Organisation::Command command = Organisation::Invite{asked.user, id, role, email};
+  auto asking = is_replay ? owned_organisation(context, asked)
+                          : changed_organisation(context, asked, command);
   const auto organisation = co_await std::move(asking);
-  if (!organisation) co_return organisation.error();
-  const Organisation::Invitation* invitation = organisation->state->invitation(id);
+  const Organisation::Invitation* invitation = organisation.state->invitation(id);
   if (!invitation) co_return error_response(404, "The invitation of this request has ended");
   co_return private_json(201, json_of([&](JsonWriter& json) {
                            begin_invitation(json, *invitation)
-                               .field("path", invitation_path(context, asked->seller, id));
+                               .field("path", invitation_path(context, asked.seller, id));
                            json.end_object();
                          }));
 }
 
 // POST /api/organisations/:id/keys {label, role}  ->  201 | 400 | 401 | 403 | 409 | 503
-asio::awaitable<Response> add_key(bool is_replay, Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const auto label = read_name(asked->body, "label");
-  if (!label) co_return problem(label.error());
-  const auto role = read_role(asked->body);
-  if (!role) co_return problem(role.error());
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  const ApiKeyId id{attempt->id};
-  const std::string token = api_key_token(context.options.auth.key, asked->seller, attempt->secret);
+Reply add_key(bool is_replay, Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const auto label = co_await read_name(asked.body, "label");
+  const auto role = co_await read_role(asked.body);
+  const auto claimed = co_await attempt_of(context, request);
+  const ApiKeyId id{claimed.id};
+  const std::string token = api_key_token(context.options.auth.key, asked.seller, claimed.secret);
   const Organisation::Command command = Organisation::AddKey{
-      {id, *role, asked->user, *label, api_key_digest(token), context.market.now()}};
-  auto asking = is_replay ? owned_organisation(context, *asked)
-                          : changed_organisation(context, *asked, command);
+      {id, role, asked.user, label, api_key_digest(token), context.market.now()}};
+  auto asking = is_replay ? owned_organisation(context, asked)
+                          : changed_organisation(context, asked, command);
   const auto organisation = co_await std::move(asking);
-  if (!organisation) co_return organisation.error();
-  const auto& keys = organisation->state->keys;
+  const auto& keys = organisation.state->keys;
   const auto key = std::ranges::find(keys, id, &Organisation::ApiKey::id);
   if (key == keys.end()) co_return error_response(404, "The key of this request has been revoked");
   co_return private_json(201, json_of([&](JsonWriter& json) {
@@ -93,15 +80,11 @@ Validated<Organisation::Command> set_role(const Asked& asked, const std::string&
 }
 
 // ->  204 | 400 | 401 | 403 | 404 | 409 | 503
-asio::awaitable<Response> change(CommandFor command_for, Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const auto command = command_for(*asked, std::string{request.path_params.back().second});
-  if (!command) co_return problem(command.error());
-  auto asking = changed_organisation(context, *asked, *command);
-  const auto changed = co_await std::move(asking);
-  co_return changed ? no_content() : changed.error();
+Reply change(CommandFor command_for, Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const auto command = co_await command_for(asked, std::string{request.path_params.back().second});
+  co_await changed_organisation(context, asked, command);
+  co_return no_content();
 }
 
 Response invalid_invitation() {
@@ -117,14 +100,12 @@ tl::expected<InvitationLink, Response> link_in(const Context& context, const Req
 }
 
 // POST /api/invitations/look-up {token}  ->  200 | 400 | 503
-asio::awaitable<Response> look_up(Context& context, const Request& request) {
-  const auto link = link_in(context, request);
-  if (!link) co_return link.error();
-  auto reading = result_of(read_organisation(context.call_by({}), link->seller));
-  const auto organisation = co_await std::move(reading);
+Reply look_up(Context& context, const Request& request) {
+  const auto link = co_await link_in(context, request);
+  const auto organisation = co_await attempt(read_organisation(context.call_by({}), link.seller));
   if (!organisation && !is(organisation.error(), Rejection::not_found))
     co_return problem(organisation.error());
-  const InvitationId id = InvitationId::parse(link->invitation).value();
+  const InvitationId id = InvitationId::parse(link.invitation).value();
   const auto* invitation = organisation ? organisation->state->invitation(id) : nullptr;
   if (!invitation || context.market.now() >= invitation->until) co_return invalid_invitation();
   co_return private_json(200, json_of([&](JsonWriter& json) {
@@ -134,17 +115,14 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
 }
 
 // POST /api/invitations/accept {token}  ->  200 | 400 | 401 | 403 | 503
-asio::awaitable<Response> accept_invitation(Context& context, const Request& request) {
-  const auto link = link_in(context, request);
-  if (!link) co_return link.error();
-  auto looking = own_account(context, request);
-  const auto account = co_await std::move(looking);
-  if (!account) co_return account.error();
-  const UserId& user = account->state.user;
+Reply accept_invitation(Context& context, const Request& request) {
+  const auto link = co_await link_in(context, request);
+  const auto account = co_await own_account(context, request);
+  const UserId& user = account.state.user;
   const Organisation::Command join =
-      Organisation::Join{user, InvitationId::parse(link->invitation).value()};
-  auto asking = result_of(change_organisation(context.call_by(user), link->seller, join));
-  const auto joined = co_await std::move(asking);
+      Organisation::Join{user, InvitationId::parse(link.invitation).value()};
+  const auto joined =
+      co_await attempt(change_organisation(context.call_by(user), link.seller, join));
   if (!joined && is(joined.error(), Rejection::not_found)) co_return invalid_invitation();
   co_return joined ? summary_response(200, *joined->state, user) : problem(joined.error());
 }

@@ -25,41 +25,31 @@ Organisation::State unnamed(const UserId& user) {
 }
 
 // GET /api/organisations  ->  200 | 401 | 503
-asio::awaitable<Response> list(Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  auto reading = result_of(organisations_of(context.call_by(asked->user), asked->user));
-  const auto rows = co_await std::move(reading);
-  if (!rows) co_return problem(rows.error());
-  std::vector<Organisation::State> all(1, unnamed(asked->user));
-  for (const OrganisationRow& row : *rows)
-    if (row.state.member(asked->user))
-      (row.state.seller == asked->user ? all.front() : all.emplace_back()) = row.state;
+Reply list(Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const auto rows = co_await organisations_of(context.call_by(asked.user), asked.user);
+  std::vector<Organisation::State> all(1, unnamed(asked.user));
+  for (const OrganisationRow& row : rows)
+    if (row.state.member(asked.user))
+      (row.state.seller == asked.user ? all.front() : all.emplace_back()) = row.state;
   const auto write = [&](JsonWriter& json, const Organisation::State& each) {
-    begin_organisation(json, each).field("role", name_of(each.member(asked->user)->role));
+    begin_organisation(json, each).field("role", name_of(each.member(asked.user)->role));
     json.end_object();
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(all, write); }));
 }
 
 // POST /api/organisations {name}  ->  201 | 400 | 401 | 409 | 503
-asio::awaitable<Response> found(bool is_replay, Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const auto name = read_name(asked->body, "name");
-  if (!name) co_return problem(name.error());
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  const UserId seller{OrganisationId{attempt->id}.hex()};
-  const Invocation call = context.call_by(asked->user);
-  auto asking = result_of(is_replay ? read_organisation(call, seller)
-                                    : found_organisation(call, seller, *name));
+Reply found(bool is_replay, Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const auto name = co_await read_name(asked.body, "name");
+  const auto claimed = co_await attempt_of(context, request);
+  const UserId seller{OrganisationId{claimed.id}.hex()};
+  const Invocation call = context.call_by(asked.user);
+  auto asking =
+      is_replay ? read_organisation(call, seller) : found_organisation(call, seller, name);
   const auto founded = co_await std::move(asking);
-  if (!founded) co_return problem(founded.error());
-  Response response = summary_response(201, *founded->state, asked->user);
+  Response response = summary_response(201, *founded.state, asked.user);
   response.header("Location", "/api/organisations/" + seller.text);
   co_return response;
 }
@@ -82,47 +72,35 @@ void write_people(JsonWriter& json, const Context& context, const Organisation::
 }
 
 // GET /api/organisations/:id  ->  200 | 401 | 403 | 503
-asio::awaitable<Response> read(Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const Invocation call = context.call_by(asked->user);
-  auto judging = result_of(authorise(call, Action::view_members, asked->seller));
-  const auto caller = co_await std::move(judging);
-  if (!caller) co_return problem(caller.error());
-  auto reading = result_of(read_organisation(call, asked->seller));
-  const auto record = co_await std::move(reading);
+Reply read(Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const Invocation call = context.call_by(asked.user);
+  const auto caller = co_await authorise(call, Action::view_members, asked.seller);
+  const auto record = co_await attempt(read_organisation(call, asked.seller));
   if (!record && !is(record.error(), Rejection::not_found)) co_return problem(record.error());
-  const Organisation::State organisation = record ? *record->state : unnamed(asked->user);
-  const Organisation::Member* own = organisation.member(asked->user);
+  const Organisation::State organisation = record ? *record->state : unnamed(asked.user);
+  const Organisation::Member* own = organisation.member(asked.user);
   if (!own) co_return not_authorized();
   Addresses addresses;
   for (const Organisation::Member& member : organisation.members) {
-    auto looking = account_by_id(context, member.user);
-    const auto account = co_await std::move(looking);
+    const auto account = co_await attempt(account_by_id(context, member.user));
     if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
     addresses[member.user] = account ? account->state.email : "";
   }
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            begin_organisation(json, organisation).field("role", name_of(own->role));
                            write_people(json, context, organisation, addresses,
-                                        may(*caller, Action::manage_members, asked->seller));
+                                        may(caller, Action::manage_members, asked.seller));
                            json.end_object();
                          }));
 }
 
 // PUT /api/organisations/:id {name}  ->  200 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> rename(Context& context, const Request& request) {
-  auto parsing = organisation_request(context, request);
-  const auto asked = co_await std::move(parsing);
-  if (!asked) co_return asked.error();
-  const auto name = read_name(asked->body, "name");
-  if (!name) co_return problem(name.error());
-  auto asking = result_of(name_organisation(context.call_by(asked->user), asked->seller, *name));
-  const auto renamed = co_await std::move(asking);
-  if (!renamed) co_return problem(renamed.error());
-  auto answering = read(context, request);
-  co_return co_await std::move(answering);
+Reply rename(Context& context, const Request& request) {
+  const auto asked = co_await organisation_request(context, request);
+  const auto name = co_await read_name(asked.body, "name");
+  co_await name_organisation(context.call_by(asked.user), asked.seller, name);
+  co_return co_await read(context, request);
 }
 
 }  // namespace

@@ -1,6 +1,4 @@
 // Unpaid orders, as the seller and the operator see and end them.
-#include <utility>
-
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -22,27 +20,20 @@ void write_hold(JsonWriter& json, const HeldOrder& order) {
 }
 
 // GET /api/shows/:id/holds?limit&after  ->  200 | 400 | 401 | 404 | 503
-asio::awaitable<Response> list_holds(Context& context, const Request& request) {
-  auto asking_who = caller_or_operator(context, request);
-  const auto caller = co_await std::move(asking_who);
-  if (!caller) co_return caller.error();
+Reply list_holds(Context& context, const Request& request) {
+  const auto caller = co_await caller_or_operator(context, request);
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return not_found();
   const std::string path = "/api/shows/" + id->hex() + "/holds";
   const auto scope = scope_of(context.history(), request, path);
   const auto page = read_page(request, context.options.pages, scope);
   if (!page) co_return list_problem(page.error());
-  auto reading = result_of(show_summary_for(context.call_by(*caller), Action::end_hold, *id));
-  const auto show = co_await std::move(reading);
-  if (!show) co_return problem(show.error());
-  if (show->is_draft) co_return private_json(200, "[]");
+  const auto show = co_await show_summary_for(context.call_by(caller), Action::end_hold, *id);
+  if (show.is_draft) co_return private_json(200, "[]");
   const Allocator::Command wanted =
       Allocator::ReadHolds{OrderId::parse(page->after.value_or("")), page->limit};
-  auto listing = result_of(context.market.allocation, &AllocationService::allocate, *id, wanted,
-                           context.deadline());
-  const auto found = co_await std::move(listing);
-  if (!found) co_return problem(found.error());
-  const std::vector<HeldOrder>& holds = found->state->holds;
+  const auto found = co_await context.market.allocation.allocate(*id, wanted, context.deadline());
+  const std::vector<HeldOrder>& holds = found.state->holds;
   auto response =
       private_json(200, json_of([&](JsonWriter& json) { json.array(holds, write_hold); }));
   if (holds.size() == page->limit)
@@ -52,30 +43,19 @@ asio::awaitable<Response> list_holds(Context& context, const Request& request) {
 
 // DELETE /api/orders/:id/hold {reason}  ->  204 | 400 | 401 | 404 | 412 | 503
 // Only the operator gives a reason.
-asio::awaitable<Response> delete_hold(Context& context, const Request& request) {
-  auto asking_who = caller_or_operator(context, request);
-  const auto caller = co_await std::move(asking_who);
-  if (!caller) co_return caller.error();
+Reply delete_hold(Context& context, const Request& request) {
+  const auto caller = co_await caller_or_operator(context, request);
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = result_of(read_sale(context.market, *id, context.deadline()));
-  const auto sale = co_await std::move(reading);
-  if (!sale) co_return problem(sale.error());
-  auto checking =
-      result_of(authorise(context.call_by(*caller), Action::end_hold, sale->first_seller()));
-  const auto allowed = co_await std::move(checking);
-  if (!allowed) co_return problem(allowed.error());
-  auto judging = required_version<Order>(context, request, context.market.orders, *id);
-  const auto version = co_await std::move(judging);
-  if (!version) co_return version.error();
-  if (caller->is_operator) {
-    auto auditing = refuse_unless_audited(context, request, AuditAction::end_hold, id->hex());
-    const auto refusal = co_await std::move(auditing);
-    if (refusal) co_return *refusal;
-  }
-  auto ending = result_of(end_hold(context.call_by(*allowed), *id, *version));
-  const auto ended = co_await std::move(ending);
-  co_return ended ? no_content() : problem(ended.error());
+  const auto sale = co_await read_sale(context.market, *id, context.deadline());
+  const auto allowed =
+      co_await authorise(context.call_by(caller), Action::end_hold, sale.first_seller());
+  const auto version =
+      co_await required_version<Order>(context, request, context.market.orders, *id);
+  if (caller.is_operator)
+    co_await refuse_unless_audited(context, request, AuditAction::end_hold, id->hex());
+  co_await end_hold(context.call_by(allowed), *id, version);
+  co_return no_content();
 }
 
 }  // namespace

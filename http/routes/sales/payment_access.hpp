@@ -8,7 +8,6 @@
 #include "actors/market/sales/payment_service.hpp"
 #include "http/routes/context.hpp"
 #include "http/views/sale_view.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
@@ -16,9 +15,7 @@ namespace usher::http {
   return context.market.now() + context.options.payment_wait_ms;
 }
 
-[[nodiscard]] asio::awaitable<Answered<Seen<Order>>> sync_payment(Context& context,
-                                                                  PaymentLocation payment,
-                                                                  SyncTopic topic);
+Task<Seen<Order>> sync_payment(Context& context, PaymentLocation payment, SyncTopic topic);
 
 struct SaleAccess : OrderSale {
   OrderId id;
@@ -26,12 +23,10 @@ struct SaleAccess : OrderSale {
   SaleViewer viewer;
 };
 // The order in the path, for its buyer, its seller or the operator; otherwise 401, 404 or 503.
-[[nodiscard]] asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(
-    Context& context, const Request& request);
+RouteTask<SaleAccess> access_sale(Context& context, const Request& request);
 
-[[nodiscard]] asio::awaitable<Response> render_sale(Context& context, OrderId id, Seen<Order> order,
-                                                    SaleViewer viewer);
+Reply render_sale(Context& context, OrderId id, Seen<Order> order, SaleViewer viewer);
 // The sale in the path as it is now. It answers repeated writes.
-[[nodiscard]] asio::awaitable<Response> replay_sale(Context& context, const Request& request);
+Reply replay_sale(Context& context, const Request& request);
 
 }  // namespace usher::http

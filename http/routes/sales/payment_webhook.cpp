@@ -1,6 +1,4 @@
 // Events from Stripe: /api/payments/webhook.
-#include <utility>
-
 #include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
 #include "http/front/end_turn.hpp"
@@ -28,7 +26,7 @@ Response event_not_applied(Context& context, const Refusal& refusal) {
 }
 
 // POST /api/payments/webhook  ->  200 | 400 | 404 | 409 | 503
-asio::awaitable<Response> post_stripe_event(Context& context, const Request& request) {
+Reply post_stripe_event(Context& context, const Request& request) {
   const RouteOptions& options = context.options;
   if (options.webhook_secrets.empty())
     co_return error_response(404, "Webhooks are off: STRIPE_WEBHOOK_SECRET is not set");
@@ -40,9 +38,8 @@ asio::awaitable<Response> post_stripe_event(Context& context, const Request& req
   if (!hint) co_return event_rejected(context, code::invalid_event, hint.error());
   if (hint->reference.empty()) co_return event_received(context);
 
-  auto locating = result_of(context.market.payments, &PaymentService::locate, hint->reference,
-                            context.deadline());
-  const auto payment = co_await std::move(locating);
+  const auto payment =
+      co_await attempt(context.market.payments.locate(hint->reference, context.deadline()));
   // Charges made by earlier releases have no intent and no index entry. Reconciliation finds them.
   if (!payment && is(payment.error(), Rejection::not_found) && hint->topic != SyncTopic::payment &&
       !hint->reference.starts_with("pi_") && context.services.reconciler)
@@ -50,12 +47,9 @@ asio::awaitable<Response> post_stripe_event(Context& context, const Request& req
   if (!payment) co_return event_not_applied(context, payment.error());
   end_turn(request);
   // A refund's or a dispute's event can arrive before the payment is settled.
-  auto settling = sync_payment(context, *payment, SyncTopic::payment);
-  auto order = co_await std::move(settling);
-  if (order && hint->topic != SyncTopic::payment) {
-    auto syncing = sync_payment(context, *payment, hint->topic);
-    order = co_await std::move(syncing);
-  }
+  auto order = co_await attempt(sync_payment(context, *payment, SyncTopic::payment));
+  if (order && hint->topic != SyncTopic::payment)
+    order = co_await attempt(sync_payment(context, *payment, hint->topic));
   if (!order) co_return event_not_applied(context, order.error());
   co_return event_received(context);
 }

@@ -14,8 +14,6 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
-#include "http/views/problem.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
@@ -40,57 +38,37 @@ Response payment_response(const Order::State& order, const PaymentId& id) {
 //   ->  201 | 202 | 400 | 401 | 402 | 404 | 422 | 429 | 503
 // The payment's id is the charge's idempotency key at the gateway, so a repeat under the same
 // Idempotency-Key waits for, or meets, the outcome of the first.
-asio::awaitable<Response> post_payment(Context& context, const Request& request) {
+Reply post_payment(Context& context, const Request& request) {
   Market& market = context.market;
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = user_or_guest(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  const auto payment = validate_payment(*body, context.options.validation);
-  if (!payment) co_return problem(payment.error());
-  auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
-  auto reading_terms = terms_in(context, *body);
-  const auto terms = co_await std::move(reading_terms);
-  if (!terms) co_return terms.error();
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto session = co_await user_or_guest(context, request);
+  const auto payment = co_await validate_payment(body, context.options.validation);
+  auto key = co_await key_of(request, context.options.idempotency_key_length_max);
+  const auto terms = co_await terms_in(context, body);
 
-  const auto once = scoped_to(payment->order.slot(), *key,
-                              once_of(*key, request, session->user.text, "POST /api/payments",
-                                      {payment->order.hex(), payment->token}, context.deadline()));
+  const auto once = scoped_to(payment.order.slot(), key,
+                              once_of(key, request, session.user.text, "POST /api/payments",
+                                      {payment.order.hex(), payment.token}, context.deadline()));
   // What an earlier request under the key has claimed, or a new one.
-  auto claiming = result_of(
-      usher::claim(market, once, market.ids.new_payment_id(payment->order.slot()).bytes()));
-  const auto claim = co_await std::move(claiming);
-  if (!claim) co_return problem(claim.error());
-  const PaymentId id{claim->id};
+  const auto claim =
+      co_await usher::claim(market, once, market.ids.new_payment_id(payment.order.slot()).bytes());
+  const PaymentId id{claim.id};
 
-  PaymentAttempt attempt{payment->order,
-                         id,
-                         payment->token,
-                         client_key(request.client),
-                         context.options.payment_wait_ms,
-                         *terms};
+  PaymentAttempt charge{
+      payment.order, id, payment.token, client_key(request.client), context.options.payment_wait_ms,
+      terms};
   end_turn(request);
-  auto paying = result_of(pay_order(context.call_by(session->user), std::move(attempt)));
-  const auto order = co_await std::move(paying);
-  if (!order) co_return problem(order.error());
+  const auto order = co_await pay_order(context.call_by(session.user), std::move(charge));
   // The sandbox sends no webhooks.
-  if (const auto* sandbox = sandbox_of(context);
-      sandbox && sandbox->causes_dispute(payment->token)) {
-    auto syncing = sync_payment(context, {payment->order, id}, SyncTopic::disputes);
-    co_await std::move(syncing);
-  }
-  co_return payment_response(*order->state, id);
+  if (const auto* sandbox = sandbox_of(context); sandbox && sandbox->causes_dispute(payment.token))
+    co_await attempt(sync_payment(context, {payment.order, id}, SyncTopic::disputes));
+  co_return payment_response(*order.state, id);
 }
 
 // GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503
-asio::awaitable<Response> get_sale(Context& context, const Request& request) {
-  auto accessing = access_sale(context, request);
-  const auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
-  auto answering = render_sale(context, sale->id, sale->order, sale->viewer);
-  co_return co_await std::move(answering);
+Reply get_sale(Context& context, const Request& request) {
+  const auto sale = co_await access_sale(context, request);
+  co_return co_await render_sale(context, sale.id, sale.order, sale.viewer);
 }
 
 std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
@@ -101,38 +79,31 @@ std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
 }
 
 // POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 429 | 503
-asio::awaitable<Response> post_sale_sync(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto accessing = access_sale(context, request);
-  auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
-  if (sale->caller.user) {
+Reply post_sale_sync(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  auto sale = co_await access_sale(context, request);
+  if (sale.caller.user) {
     const auto wait_s =
-        context.gateway_requests.refuse(sale->caller.user->text, context.market.now());
+        context.gateway_requests.refuse(sale.caller.user->text, context.market.now());
     if (wait_s) co_return too_many_requests(*wait_s);
   }
-  const auto state = sale->order.state;
-  if (auto* sandbox = sandbox_of(context); sandbox && body->find("challenge")) {
-    const auto result = body->text("challenge");
+  const auto state = sale.order.state;
+  if (auto* sandbox = sandbox_of(context); sandbox && body.find("challenge")) {
+    const auto result = body.text("challenge");
     if (result != "pass" && result != "fail")
       co_return error_response(400, "Challenge must be pass or fail");
-    if (!sale->viewer.is_buyer) co_return not_authorized();
+    if (!sale.viewer.is_buyer) co_return not_authorized();
     if (const auto* open = state->challenged_payment())
       sandbox->answer_challenge(open->id, result == "pass");
   }
   end_turn(request);
-  const auto topics = topics_to_sync(*sale);
+  const auto topics = topics_to_sync(sale);
   for (const SyncTopic topic : topics) {
     const auto* captured = state->captured_payment();
     const PaymentId payment = captured ? captured->id : state->payments.back().id;
-    auto syncing = sync_payment(context, {sale->id, payment}, topic);
-    const auto order = co_await std::move(syncing);
-    if (!order) co_return problem(order.error());
-    sale->order = *order;
+    sale.order = co_await sync_payment(context, {sale.id, payment}, topic);
   }
-  auto answering = render_sale(context, sale->id, sale->order, sale->viewer);
-  co_return co_await std::move(answering);
+  co_return co_await render_sale(context, sale.id, sale.order, sale.viewer);
 }
 
 }  // namespace

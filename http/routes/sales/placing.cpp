@@ -13,41 +13,25 @@
 
 namespace usher::http {
 
-asio::awaitable<tl::expected<std::optional<ShopFileId>, Response>> terms_in(Context& context,
-                                                                            const JsonBody& body) {
+RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonBody& body) {
   const auto text = body.text("termsVersion");
   if (text && text->empty()) co_return std::nullopt;
   const ShopFileId terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
-  auto checking = result_of(require_terms(context.call_by({}), terms));
-  const auto known = co_await std::move(checking);
+  const auto known = co_await attempt(require_terms(context.call_by({}), terms));
   if (known) co_return std::optional{terms};
   if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
   co_return tl::unexpected{field_error(
       code::invalid_order, "The shop has no such terms. Reload the page", "termsVersion")};
 }
 
-asio::awaitable<tl::expected<PlacedOrder, Response>> place_as(Context& context,
-                                                              const Request& request,
-                                                              const JsonBody& body, UserId caller,
-                                                              Checkout checkout) {
+RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonBody& body,
+                                UserId caller, Checkout checkout) {
   const ShowId show = checkout.wanted.show_id();
   checkout.queue_token = queue_token(request, show);
-  if (body.find("termsVersion")) {
-    auto reading = terms_in(context, body);
-    const auto terms = co_await std::move(reading);
-    if (!terms) co_return tl::unexpected{terms.error()};
-    checkout.terms = *terms;
-  }
-  if (!checkout.wanted.code.empty()) {
-    auto finding = typed_code(context, request, caller, show, checkout.wanted.code);
-    auto found = co_await std::move(finding);
-    if (!found) co_return tl::unexpected{found.error()};
-    checkout.code = *std::move(found);
-  }
-  auto placing = result_of(place_order(context.call_by(std::move(caller)), std::move(checkout)));
-  auto placed = co_await std::move(placing);
-  if (!placed) co_return tl::unexpected{problem(placed.error())};
-  co_return *std::move(placed);
+  if (body.find("termsVersion")) checkout.terms = co_await terms_in(context, body);
+  if (!checkout.wanted.code.empty())
+    checkout.code = co_await typed_code(context, request, caller, show, checkout.wanted.code);
+  co_return co_await place_order(context.call_by(std::move(caller)), std::move(checkout));
 }
 
 std::vector<std::string> order_fingerprint(const Context& context, const OrderRequest& wanted,

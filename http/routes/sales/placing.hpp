@@ -8,14 +8,10 @@
 namespace usher::http {
 
 // The request's `termsVersion`, or nullopt if it has none; 400 if the shop never had these terms.
-[[nodiscard]] asio::awaitable<tl::expected<std::optional<ShopFileId>, Response>> terms_in(
-    Context& context, const JsonBody& body);
+RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonBody& body);
 // Adds the request's place in the queue, its code and its terms, and places the order.
-[[nodiscard]] asio::awaitable<tl::expected<PlacedOrder, Response>> place_as(Context& context,
-                                                                            const Request& request,
-                                                                            const JsonBody& body,
-                                                                            UserId caller,
-                                                                            Checkout checkout);
+RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonBody& body,
+                                UserId caller, Checkout checkout);
 
 // A fingerprint is stored for good, so the contact enters it only as a keyed hash.
 [[nodiscard]] std::vector<std::string> order_fingerprint(const Context& context,

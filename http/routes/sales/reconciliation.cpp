@@ -43,7 +43,7 @@ std::string reconciliation_json(const ReconciliationStatus& status) {
 }
 
 // GET, POST /api/admin/payments/reconciliation  ->  200, 202 | 401 | 404
-asio::awaitable<Response> serve_reconciliation(Context& context, const Request& request) {
+Reply serve_reconciliation(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   Reconciler* reconciler = context.services.reconciler;
   if (!reconciler) co_return not_found();

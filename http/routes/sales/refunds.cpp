@@ -1,6 +1,5 @@
 // Refunds of a sale, voiding its tickets without one, and putting void tickets back on sale.
 #include <algorithm>
-#include <utility>
 
 #include "actors/market/admission/give_back.hpp"
 #include "actors/market/core/codec.hpp"
@@ -51,99 +50,66 @@ struct Refunder {
 };
 
 // The use cases decide this too. Asking early puts 401 before the errors of the body.
-asio::awaitable<tl::expected<Refunder, Response>> refunder_of(Context& context,
-                                                              const Request& request) {
-  auto asking_who = any_caller(context, request);
-  const auto known = co_await std::move(asking_who);
-  if (!known) co_return tl::unexpected{known.error()};
+RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
+  const auto known = co_await any_caller(context, request);
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
-  auto reading = result_of(read_sale(context.market, *id, context.deadline()));
-  const auto sale = co_await std::move(reading);
-  if (!sale) co_return tl::unexpected{problem(sale.error())};
-  auto looking = result_of(caller_at(context.call_by(*known), sale->seller));
-  const auto caller = co_await std::move(looking);
-  if (!caller) co_return tl::unexpected{problem(caller.error())};
-  const bool is_holder = !sale->is_refundable_by(*caller);
-  const auto items = sale->order.state->items();
+  const auto sale = co_await read_sale(context.market, *id, context.deadline());
+  const auto caller = co_await caller_at(context.call_by(known), sale.seller);
+  const bool is_holder = !sale.is_refundable_by(caller);
+  const auto items = sale.order.state->items();
   const bool has_free_ticket = std::any_of(
       items.begin(), items.end(), [](const LineItem& item) { return item.price == Money{}; });
-  if (is_holder && (!has_free_ticket || !caller->user))
-    co_return tl::unexpected{problem(refusal_for(*caller, sale->seller).value())};
-  Refunder refunder{*id, *caller, caller->user, sale->order.state->show.has_value(), is_holder};
-  if (!is_holder && !caller->is_operator) refunder.acts_for = sale->seller;
+  if (is_holder && (!has_free_ticket || !caller.user))
+    co_return tl::unexpected{problem(refusal_for(caller, sale.seller).value())};
+  Refunder refunder{*id, caller, caller.user, sale.order.state->show.has_value(), is_holder};
+  if (!is_holder && !caller.is_operator) refunder.acts_for = sale.seller;
   co_return refunder;
 }
 
 // POST /api/orders/:id/refunds {ticketIds?, relist?} | {amount}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
-asio::awaitable<Response> post_refund(Context& context, const Request& request) {
-  auto accessing = refunder_of(context, request);
-  const auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
-  auto refund = read_refund_request(request, /*relists_by_default=*/sale->is_for_show,
-                                    context.options.validation);
-  if (!refund) co_return problem(refund.error());
-  if (refund->amount && sale->is_holder) co_return not_authorized();
-  if (refund->amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
-  refund->seller = sale->acts_for;
-  const auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
+Reply post_refund(Context& context, const Request& request) {
+  const auto sale = co_await refunder_of(context, request);
+  auto refund = co_await read_refund_request(request, /*relists_by_default=*/sale.is_for_show,
+                                             context.options.validation);
+  if (refund.amount && sale.is_holder) co_return not_authorized();
+  if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  refund.seller = sale.acts_for;
+  const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
-  auto claiming = result_of(
-      usher::claim(context.market, refund_once(context, request, *key, sale->order, *refund),
-                   context.market.ids.new_payment_id(sale->order.slot()).bytes()));
-  const auto claim = co_await std::move(claiming);
-  if (!claim) co_return problem(claim.error());
-  refund->id = RefundId{claim->id};
-  if (!claim->is_repeat) {
-    auto auditing = audit_operator(context, request, AuditAction::refund, sale->order.hex());
-    const auto unaudited = co_await std::move(auditing);
-    if (unaudited) co_return *unaudited;
-  }
+  const auto claim =
+      co_await usher::claim(context.market, refund_once(context, request, key, sale.order, refund),
+                            context.market.ids.new_payment_id(sale.order.slot()).bytes());
+  refund.id = RefundId{claim.id};
+  if (!claim.is_repeat)
+    co_await audit_operator(context, request, AuditAction::refund, sale.order.hex());
   end_turn(request);
-  const auto use_case = sale->is_holder ? give_back : refund_order;
-  auto refunding = result_of(use_case(context.call_by(sale->caller), sale->order, *refund));
-  const auto order = co_await std::move(refunding);
-  if (!order) co_return problem(order.error());
-  co_return refund_response(context, *order->state, refund->id);
+  const auto use_case = sale.is_holder ? give_back : refund_order;
+  const auto order = co_await use_case(context.call_by(sale.caller), sale.order, refund);
+  co_return refund_response(context, *order.state, refund.id);
 }
 
 // POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503
 // POST /api/orders/:id/relist {ticketIds?}  ->  the same
-asio::awaitable<Response> change_tickets(decltype(&read_void_request) read, Context& context,
-                                         const Request& request) {
-  auto accessing = access_sale(context, request);
-  const auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
-  auto judging =
-      result_of(authorise(context.call_by(sale->caller), sale->refund_action(), sale->seller));
-  const auto allowed = co_await std::move(judging);
-  if (!allowed) co_return problem(allowed.error());
-  auto wanted = read(request);
-  if (!wanted) co_return problem(wanted.error());
+Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request) {
+  const auto sale = co_await access_sale(context, request);
+  co_await authorise(context.call_by(sale.caller), sale.refund_action(), sale.seller);
+  auto wanted = co_await read(request);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
-  wanted->id = RefundId{context.market.ids.new_payment_id(sale->id.slot()).bytes()};
-  if (!sale->caller.is_operator) wanted->seller = sale->seller;
-  auto auditing = audit_operator(
-      context, request, wanted->only_relists ? AuditAction::relist : AuditAction::void_tickets,
-      sale->id.hex());
-  const auto unaudited = co_await std::move(auditing);
-  if (unaudited) co_return *unaudited;
-  auto voiding = result_of(refund_order(context.call_by(sale->caller), sale->id, *wanted));
-  const auto order = co_await std::move(voiding);
-  if (!order) co_return problem(order.error());
-  auto rendering = render_sale(context, sale->id, *order, sale->viewer);
-  co_return co_await std::move(rendering);
+  wanted.id = RefundId{context.market.ids.new_payment_id(sale.id.slot()).bytes()};
+  if (!sale.caller.is_operator) wanted.seller = sale.seller;
+  const auto action = wanted.only_relists ? AuditAction::relist : AuditAction::void_tickets;
+  co_await audit_operator(context, request, action, sale.id.hex());
+  const auto order = co_await refund_order(context.call_by(sale.caller), sale.id, wanted);
+  co_return co_await render_sale(context, sale.id, order, sale.viewer);
 }
 
 // GET /api/orders/:id/refunds  ->  200 | 401 | 404 | 503
-asio::awaitable<Response> list_refunds(Context& context, const Request& request) {
-  auto accessing = access_sale(context, request);
-  const auto sale = co_await std::move(accessing);
-  if (!sale) co_return sale.error();
+Reply list_refunds(Context& context, const Request& request) {
+  const auto sale = co_await access_sale(context, request);
   co_return private_json(200, json_of([&](JsonWriter& json) {
-                           write_refunds(json, *sale->order.state, context.options.currency());
+                           write_refunds(json, *sale.order.state, context.options.currency());
                          }));
 }
 

@@ -1,6 +1,7 @@
 #include "http/routes/sales/seller_account.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "actors/market/payments/payment_gateway.hpp"
@@ -22,47 +23,40 @@ constexpr std::size_t return_url_bytes_max = 2'000;
 
 // Awaits a method of the gateway's GatewayAdmin.
 template <class T, class Method, class... Arguments>
-asio::awaitable<AdminResult<T>> ask_gateway(Context& context, Method method,
-                                            Arguments... arguments) {
+Task<AdminResult<T>> ask_gateway(Context& context, Method method, Arguments... arguments) {
   auto work = [admin = context.services.gateway->admin(), method, arguments...] {
     auto result = (admin->*method)(arguments...);
     if (!result) log::warn("a call for a payout account failed", {{"why", result.error().why}});
     return result;
   };
-  auto start = [&context, work](std::function<void(AdminResult<T>)> done) {
-    call_paced<T>(context.market.payments, GatewayEndpoint::accounts, work,
-                  gateway_deadline(context), std::move(done));
-  };
-  return awaited<AdminResult<T>>(std::move(start));
-}
-
-asio::awaitable<Answered<PayoutAccount>> stored_payout_account(Context& context,
-                                                               const UserId& seller) {
-  return result_of(context.market.payments, &PaymentService::payout_account, seller,
-                   context.deadline());
-}
-
-asio::awaitable<Answered<PayoutAccount>> store_payout_account(Context& context,
-                                                              const UserId& seller,
-                                                              const std::string& id, bool ready) {
-  return result_of(context.market.payments, &PaymentService::record_payout_account, seller, id,
-                   ready, context.deadline());
+  return from_callback<AdminResult<T>>(
+      [&payments = context.market.payments, work = std::move(work),
+       deadline = gateway_deadline(context)](const Callback<AdminResult<T>>& done) {
+        call_paced<T>(payments, GatewayEndpoint::accounts, work, deadline,
+                      [done](AdminResult<T> result) {
+                        done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
+                      });
+      });
 }
 
 enum class AccountRefresh { always, unless_ready };
 
-// Gives the stored state if the gateway does not answer, or the seller asks too often.
-asio::awaitable<Answered<PayoutAccount>> current_payout_account(Context& context, UserId seller,
-                                                                AccountRefresh refresh) {
-  auto reading = stored_payout_account(context, seller);
-  const auto account = co_await std::move(reading);
-  if (!account || (account->ready && refresh == AccountRefresh::unless_ready)) co_return account;
-  if (context.gateway_requests.refuse(seller.text, context.market.now())) co_return account;
-  auto asking = ask_gateway<bool>(context, &GatewayAdmin::is_account_ready, account->id);
-  const auto ready = co_await std::move(asking);
-  if (!ready || *ready == account->ready) co_return account;
-  auto storing = store_payout_account(context, seller, account->id, *ready);
-  co_return co_await std::move(storing);
+// Gives the stored state if the gateway does not answer, or the seller asks too often. Gives
+// nullopt if the seller has no account.
+RouteTask<std::optional<PayoutAccount>> current_payout_account(Context& context, UserId seller,
+                                                               AccountRefresh refresh) {
+  PaymentService& payments = context.market.payments;
+  auto account = co_await attempt(payments.payout_account(seller, context.deadline()));
+  const bool needs_refresh = account && (!account->ready || refresh == AccountRefresh::always);
+  if (needs_refresh && !context.gateway_requests.refuse(seller.text, context.market.now())) {
+    const auto ready =
+        co_await ask_gateway<bool>(context, &GatewayAdmin::is_account_ready, account->id);
+    if (ready && *ready != account->ready)
+      account = co_await attempt(
+          payments.record_payout_account(seller, account->id, *ready, context.deadline()));
+  }
+  if (!account && is(account.error(), Rejection::not_found)) co_return std::nullopt;
+  co_return co_await std::move(account);
 }
 
 Response one_field_response(int status, std::string_view name, std::string_view value) {
@@ -72,16 +66,12 @@ Response one_field_response(int status, std::string_view name, std::string_view 
 }
 
 // GET /api/seller/account  ->  200 | 401 | 503
-asio::awaitable<Response> get_payout_account(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::view_draft);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply get_payout_account(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::view_draft);
   if (!context.options.connect) co_return one_field_response(200, "status", "disabled");
-  auto reading = current_payout_account(context, *seller, AccountRefresh::always);
-  const auto account = co_await std::move(reading);
-  if (account) co_return one_field_response(200, "status", account->ready ? "active" : "pending");
-  if (!is(account.error(), Rejection::not_found)) co_return problem(account.error());
-  co_return one_field_response(200, "status", "none");
+  const auto account = co_await current_payout_account(context, seller, AccountRefresh::always);
+  if (!account) co_return one_field_response(200, "status", "none");
+  co_return one_field_response(200, "status", account->ready ? "active" : "pending");
 }
 
 struct Onboarding {
@@ -124,51 +114,43 @@ Response onboarding_problem(const AdminFailure& failure) {
 }
 
 // POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 429 | 503
-asio::awaitable<Response> post_onboarding(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::manage_payouts);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply post_onboarding(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto seller = co_await seller_for(context, request, Action::manage_payouts);
   if (!context.options.connect) co_return without_connect();
-  const auto onboarding = read_onboarding(context, request, *body, *seller);
-  if (!onboarding) co_return problem(onboarding.error());
-  const auto wait_s = context.gateway_requests.refuse(seller->text, context.market.now());
+  const auto onboarding = co_await read_onboarding(context, request, body, seller);
+  const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
 
-  auto reading = stored_payout_account(context, *seller);
-  auto account = co_await std::move(reading);
+  PaymentService& payments = context.market.payments;
+  auto account = co_await attempt(payments.payout_account(seller, context.deadline()));
   if (!account && is(account.error(), Rejection::not_found)) {
-    auto creating =
-        ask_gateway<std::string>(context, &GatewayAdmin::create_account, onboarding->seller);
-    const auto id = co_await std::move(creating);
+    const auto id = co_await ask_gateway<std::string>(context, &GatewayAdmin::create_account,
+                                                      onboarding.seller);
     if (!id) co_return onboarding_problem(id.error());
-    auto storing = store_payout_account(context, *seller, *id, /*ready=*/false);
-    account = co_await std::move(storing);
+    account = co_await attempt(
+        payments.record_payout_account(seller, *id, /*ready=*/false, context.deadline()));
   }
   if (!account) co_return problem(account.error());
-  auto linking = ask_gateway<std::string>(context, &GatewayAdmin::onboarding_link, account->id,
-                                          onboarding->return_url);
-  const auto url = co_await std::move(linking);
+  const auto url = co_await ask_gateway<std::string>(context, &GatewayAdmin::onboarding_link,
+                                                     account->id, onboarding.return_url);
   if (!url) co_return onboarding_problem(url.error());
   co_return one_field_response(201, "url", *url);
 }
 
 // POST /api/seller/dashboard  ->  201 | 400 | 401 | 429 | 503
-asio::awaitable<Response> post_dashboard(Context& context, const Request& request) {
-  auto asking_who = seller_for(context, request, Action::manage_payouts);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
+Reply post_dashboard(Context& context, const Request& request) {
+  const auto seller = co_await seller_for(context, request, Action::manage_payouts);
   if (!context.options.connect) co_return without_connect();
-  const auto wait_s = context.gateway_requests.refuse(seller->text, context.market.now());
+  const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
-  auto reading = stored_payout_account(context, *seller);
-  const auto account = co_await std::move(reading);
+  const auto account =
+      co_await attempt(context.market.payments.payout_account(seller, context.deadline()));
   if (!account && is(account.error(), Rejection::not_found))
     co_return error_response(400, code::seller_not_ready, "Set up payouts first");
   if (!account) co_return problem(account.error());
-  auto linking = ask_gateway<std::string>(context, &GatewayAdmin::dashboard_link, account->id);
-  const auto url = co_await std::move(linking);
+  const auto url =
+      co_await ask_gateway<std::string>(context, &GatewayAdmin::dashboard_link, account->id);
   if (url) co_return one_field_response(201, "url", *url);
   if (url.error().kind == AdminFailure::Kind::rejected)
     co_return error_response(400, code::seller_not_ready,
@@ -183,12 +165,12 @@ Response without_connect() {
                         "This shop does not pay sellers through payout accounts");
 }
 
-asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context, UserId seller) {
-  auto reading = current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
-  const auto account = co_await std::move(reading);
-  if (account && account->ready) co_return std::nullopt;
-  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
-  co_return error_response(400, code::seller_not_ready, "Set up payouts before you list a ticket");
+RouteTask<> refuse_unready_seller(Context& context, UserId seller) {
+  const auto account =
+      co_await current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
+  if (account && account->ready) co_return {};
+  co_return tl::unexpected{
+      error_response(400, code::seller_not_ready, "Set up payouts before you list a ticket")};
 }
 
 void add_seller_account_routes(Routes& routes) {

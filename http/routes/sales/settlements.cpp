@@ -17,7 +17,6 @@
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/sale_view.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 namespace {
@@ -74,14 +73,12 @@ void write_payment(JsonWriter& json, const Context& context, const OrderId& id,
 
 // GET /api/admin/payments/unsettled?limit&after  ->  200 | 400 | 401 | 503
 // The oldest first. A row of the page may show no payment (settled meanwhile) or several.
-asio::awaitable<Response> list_unsettled(Context& context, const Request& request) {
+Reply list_unsettled(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const ListScope scope{std::string{unsettled_scope}, context.history()};
   auto page_request = read_page(request, context.options.pages, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto reading =
-      result_of(context.market.orders, &OrderService::unsettled, std::move(*page_request));
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.orders.unsettled(std::move(*page_request)));
   if (!page) co_return list_problem(page.error());
   std::vector<std::pair<const UnsettledRow*, const Order::Payment*>> doubtful;
   for (const auto& row : page->rows)
@@ -162,36 +159,28 @@ Response payment_response(const Context& context, const OrderId& id, const Order
 // POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note, despiteDispute?}
 //   ->  200 | 400 | 401 | 404
 // What the operator has found out becomes an event of the order.
-asio::awaitable<Response> post_settlement(Context& context, const Request& request) {
+Reply post_settlement(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
+  const auto body = co_await parse_body(request, context.options.body);
   if (!PaymentId::parse(request.path_param("id"))) co_return not_found();
-  auto settlement = read_settlement(request, *body);
-  if (!settlement) co_return problem(settlement.error());
-  const auto payment = settlement->command.payment;
-  Order::Command command = std::move(settlement->command);
-  auto asking = ask<Order>(context.market.orders, settlement->order, std::move(command),
-                           context.ask_options());
-  const auto order = co_await std::move(asking);
+  auto settlement = co_await read_settlement(request, body);
+  const auto payment = settlement.command.payment;
+  Order::Command command = std::move(settlement.command);
+  const auto order = co_await attempt(
+      context.market.orders.ask(settlement.order, std::move(command), context.ask_options()));
   if (!order && is(order.error(), Rejection::payment_disputed))
     co_return error_response(400, code::payment_disputed,
                              "The buyer's bank may return this money too, so wait until the "
                              "dispute is decided. If you have paid already, set despiteDispute");
   if (!order) co_return problem(order.error());
-  co_return payment_response(context, settlement->order, *order->state, payment);
+  co_return payment_response(context, settlement.order, *order->state, payment);
 }
 
-asio::awaitable<Response> replay_settlement(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  const auto settlement = read_settlement(request, *body);
-  if (!settlement) co_return problem(settlement.error());
-  auto reading = get<Order>(context.market.orders, settlement->order, context.deadline());
-  const auto order = co_await std::move(reading);
-  if (!order) co_return problem(order.error());
-  co_return payment_response(context, settlement->order, *order->state,
-                             settlement->command.payment);
+Reply replay_settlement(Context& context, const Request& request) {
+  const auto body = co_await parse_body(request, context.options.body);
+  const auto settlement = co_await read_settlement(request, body);
+  const auto order = co_await context.market.orders.get(settlement.order, context.deadline());
+  co_return payment_response(context, settlement.order, *order.state, settlement.command.payment);
 }
 
 }  // namespace

@@ -8,7 +8,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/picture_import.hpp"
 #include "http/routes/shows/show_access.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/shows/picture_problem.hpp"
 
 namespace usher::http {
@@ -19,13 +18,11 @@ constexpr std::size_t cache_bytes_max = std::size_t{32} * 1024 * 1024;
 
 using Cache = SharedReads<PictureFiles>;
 
-asio::awaitable<Response> set_picture(PlanOwner owner, Context& context, const Request& request,
-                                      ShowId id, Show::Command command) {
-  auto storing = result_of(owner.change(context.call_by({}), id, std::move(command)));
-  const auto stored = co_await std::move(storing);
+Reply set_picture(PlanOwner owner, Context& context, const Request& request, ShowId id,
+                  Show::Command command) {
+  const auto stored = co_await attempt(owner.change(context.call_by({}), id, std::move(command)));
   if (!stored) co_return show_problem(stored.error());
-  auto answering = owner.get(context, request);
-  co_return co_await std::move(answering);
+  co_return co_await owner.get(context, request);
 }
 
 Show::SetPicture command_for(const PlanOwner& owner, const FoundShow& show, PictureFiles files) {
@@ -35,44 +32,34 @@ Show::SetPicture command_for(const PlanOwner& owner, const FoundShow& show, Pict
 }
 
 // PUT /api/{shows,productions}/:id/picture  ->  200 | 400 | 401 | 403 | 404 | 413 | 415 | 429 | 503
-asio::awaitable<Response> put_picture(PlanOwner owner, Context& context, const Request& request) {
-  auto finding = owner.own(context, request, Action::manage_show);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
+Reply put_picture(PlanOwner owner, Context& context, const Request& request) {
+  const auto show = co_await owner.own(context, request, Action::manage_show);
   if (const auto plausible = check_picture(request.body); !plausible)
     co_return picture_problem(plausible.error());
-  const std::string& seller = show->state->seller.text;
+  const std::string& seller = show.state->seller.text;
   if (const auto wait_s = context.pictures.refuse(seller, context.steady_now()))
     co_return too_many_requests(*wait_s);
 
   // The worker may outlive the request.
   const auto files = std::make_shared<tl::expected<PictureFiles, PictureFault>>();
   const auto upload = std::make_shared<const std::string>(request.body);
-  auto converting =
-      result_of(context.market.shows, &ShowService::compute, client_key(request.client),
-                [files, upload] { *files = import_picture(*upload); });
-  const auto converted = co_await std::move(converting);
-  if (!converted) co_return problem(converted.error());
+  const auto convert = [files, upload] { *files = import_picture(*upload); };
+  co_await context.market.shows.compute(client_key(request.client), convert);
   if (!*files) co_return picture_problem(files->error());
-  auto storing =
-      set_picture(owner, context, request, show->id, command_for(owner, *show, std::move(**files)));
-  co_return co_await std::move(storing);
+  co_return co_await set_picture(owner, context, request, show.id,
+                                 command_for(owner, show, std::move(**files)));
 }
 
 // DELETE /api/{shows,productions}/:id/picture  ->  200 | 401 | 403 | 404 | 503
-asio::awaitable<Response> delete_picture(PlanOwner owner, Context& context,
-                                         const Request& request) {
-  auto finding = owner.own(context, request, Action::manage_show);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto storing =
-      set_picture(owner, context, request, show->id, Show::SetPicture{show->state->seller, {}, {}});
-  co_return co_await std::move(storing);
+Reply delete_picture(PlanOwner owner, Context& context, const Request& request) {
+  const auto show = co_await owner.own(context, request, Action::manage_show);
+  const Show::Command removal = Show::SetPicture{show.state->seller, {}, {}};
+  co_return co_await set_picture(owner, context, request, show.id, removal);
 }
 
 Cache::Read reader_of(const ShowService& shows, const StoredPicture& picture) {
   return [&shows, picture](const Cache::Value&, Callback<Cache::Value> done) {
-    shows.picture_files(picture, [done = std::move(done)](Answered<PictureFiles> files) {
+    shows.picture_files(picture).start([done = std::move(done)](Answered<PictureFiles> files) {
       if (!files) return done(tl::unexpected{files.error()});
       done(std::make_shared<const PictureFiles>(*std::move(files)));
     });
@@ -80,30 +67,26 @@ Cache::Read reader_of(const ShowService& shows, const StoredPicture& picture) {
 }
 
 // GET /api/{shows,productions}/:id/picture?size&v  ->  200 | 400 | 404 | 503
-asio::awaitable<Response> get_picture(std::shared_ptr<Cache> cache, PlanOwner owner,
-                                      Context& context, const Request& request) {
+Reply get_picture(std::shared_ptr<Cache> cache, PlanOwner owner, Context& context,
+                  const Request& request) {
   const std::string size{request.query_param("size").value_or("large")};
   if (size != "large" && size != "small")
     co_return error_response(400, code::invalid_parameter, "Size must be large or small");
-  auto finding = owner.visible(context, request);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  const auto& picture = show->state->details.picture;
+  const auto show = co_await owner.visible(context, request);
+  const auto& picture = show.state->details.picture;
   if (!picture) co_return not_found();
-  auto loading = answer_of<Cache::Value>(
+  const auto files = co_await from_callback<Cache::Value>(
       std::bind_front(&Cache::get, cache, picture->digest, context.steady_now(),
                       reader_of(context.market.shows, *picture)));
-  const auto files = co_await std::move(loading);
-  if (!files) co_return problem(files.error());
 
   Response response;
-  response.shared_body = std::shared_ptr<const std::string>(
-      *files, size == "small" ? &(*files)->small : &(*files)->large);
+  response.shared_body =
+      std::shared_ptr<const std::string>(files, size == "small" ? &files->small : &files->large);
   response.header("Content-Type", "image/jpeg");
   response.header("ETag", '"' + picture->digest + '.' + size + '"');
   // For an hour only, so that a takedown reaches the caches too.
   const bool is_lasting =
-      owner.is_show && show->state->was_published && request.query_param("v") == picture->digest;
+      owner.is_show && show.state->was_published && request.query_param("v") == picture->digest;
   response.header("Cache-Control", is_lasting ? "public, max-age=3600" : "private, no-cache");
   co_return response;
 }

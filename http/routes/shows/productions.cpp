@@ -30,38 +30,27 @@ struct Found {
   [[nodiscard]] const Show::State& show() const { return production.state->show; }
   [[nodiscard]] FoundShow model() const { return {ShowId{id.bytes()}, model_in(production).state}; }
 };
-using Lookup = tl::expected<Found, Response>;
 
-asio::awaitable<Lookup> read_production(Context& context, std::optional<ProductionId> id) {
+RouteTask<Found> read_production(Context& context, std::optional<ProductionId> id) {
   if (!id) co_return tl::unexpected{not_found()};
-  auto reading = get<Production>(context.market.productions, *id, context.deadline());
-  const auto production = co_await std::move(reading);
-  if (!production) co_return tl::unexpected{problem(production.error())};
-  co_return Found{*id, *production};
+  const auto production = co_await context.market.productions.get(*id, context.deadline());
+  co_return Found{*id, production};
 }
 
-asio::awaitable<Lookup> own_production(Context& context, const Request& request, Action action) {
-  auto asking_who = user_or_key(context, request);
-  const auto caller = co_await std::move(asking_who);
-  if (!caller) co_return tl::unexpected{caller.error()};
-  auto reading = read_production(context, ProductionId::parse(request.path_param("id")));
-  auto found = co_await std::move(reading);
-  if (!found) co_return found;
-  auto judging = refuse_unless_allowed(context, *caller, action, found->show().seller,
-                                       found->show().was_published);
-  auto refusal = co_await std::move(judging);
-  if (refusal) co_return tl::unexpected{*std::move(refusal)};
+RouteTask<Found> own_production(Context& context, const Request& request, Action action) {
+  const auto caller = co_await user_or_key(context, request);
+  auto found = co_await read_production(context, ProductionId::parse(request.path_param("id")));
+  co_await refuse_unless_allowed(context, caller, action, found.show().seller,
+                                 found.show().was_published);
   co_return found;
 }
 
-asio::awaitable<ShowLookup> own_model(Context& context, const Request& request, Action action) {
-  auto finding = own_production(context, request, action);
-  const auto found = co_await std::move(finding);
-  if (!found) co_return tl::unexpected{found.error()};
-  co_return found->model();
+RouteTask<FoundShow> own_model(Context& context, const Request& request, Action action) {
+  const auto found = co_await own_production(context, request, action);
+  co_return found.model();
 }
 
-asio::awaitable<ShowLookup> visible_model(Context& context, const Request& request) {
+RouteTask<FoundShow> visible_model(Context& context, const Request& request) {
   return own_model(context, request, Action::view_draft);
 }
 
@@ -70,29 +59,25 @@ Task<std::string> plan_bytes(Invocation call, ShowId id, Show::StoredPlan plan) 
 }
 
 // A date that cannot be read has no show, so one shard does not hide the others.
-asio::awaitable<std::vector<DateView>> read_dates_of(Context& context, Found found,
-                                                     bool is_recent) {
+RouteTask<std::vector<DateView>> read_dates_of(Context& context, Found found, bool is_recent) {
   std::vector<DateView> dates;
   std::vector<ShowId> listed;
   for (const Production::Date& date : found.production.state->dates) {
-    auto reading =
-        result_of(context.market.shows, is_recent ? &ShowService::get_recent : &ShowService::get,
-                  date.show, context.deadline());
-    const auto show = co_await std::move(reading);
+    auto reading = is_recent ? context.market.shows.get_recent(date.show, context.deadline())
+                             : context.market.shows.get(date.show, context.deadline());
+    const auto show = co_await attempt(std::move(reading));
     DateView view{date, show ? show->state : nullptr};
     if (view.show && view.show->is_listed()) listed.push_back(date.show);
     dates.push_back(std::move(view));
   }
-  auto reading = result_of(context.market.allocation, &AllocationService::sold_out_among, listed);
-  const auto sold_out = co_await std::move(reading);
+  const auto sold_out = co_await attempt(context.market.allocation.sold_out_among(listed));
   for (DateView& view : dates)
     view.is_sold_out = sold_out && std::ranges::count(*sold_out, view.date.show) > 0;
   co_return dates;
 }
 
-asio::awaitable<Response> respond(Context& context, Found found, int status, bool is_member) {
-  auto reading = read_dates_of(context, found, /*is_recent=*/!is_member);
-  std::vector<DateView> dates = co_await std::move(reading);
+Reply respond(Context& context, Found found, int status, bool is_member) {
+  std::vector<DateView> dates = co_await read_dates_of(context, found, /*is_recent=*/!is_member);
   if (!is_member) {
     const bool is_complete = std::ranges::all_of(dates, [&](const DateView& view) {
       return view.show || found.production.state->is_behind(view.date);
@@ -109,107 +94,73 @@ asio::awaitable<Response> respond(Context& context, Found found, int status, boo
 }
 
 // GET /api/productions/:id  ->  200 | 404 | 503
-asio::awaitable<Response> get_production(Context& context, const Request& request) {
-  auto reading = read_production(context, ProductionId::parse(request.path_param("id")));
-  const auto found = co_await std::move(reading);
-  if (!found) co_return found.error();
-  auto judging = sees_drafts_of(context, request, found->show().seller);
-  const auto is_member = co_await std::move(judging);
-  auto answering = respond(context, *found, 200, is_member.value_or(false));
-  co_return co_await std::move(answering);
+Reply get_production(Context& context, const Request& request) {
+  const auto found =
+      co_await read_production(context, ProductionId::parse(request.path_param("id")));
+  const auto is_member = co_await attempt(sees_drafts_of(context, request, found.show().seller));
+  co_return co_await respond(context, found, 200, is_member.value_or(false));
 }
 
-asio::awaitable<Response> change_and_respond(Context& context, ProductionId id,
-                                             Production::Command command, int status) {
-  auto asking = result_of(change_production(context.call_by({}), id, std::move(command)));
-  const auto changed = co_await std::move(asking);
+Reply change_and_respond(Context& context, ProductionId id, Production::Command command,
+                         int status) {
+  const auto changed =
+      co_await attempt(change_production(context.call_by({}), id, std::move(command)));
   if (!changed) co_return show_problem(changed.error());
   const Found found{id, *changed};
-  auto answering = respond(context, found, status, /*is_member=*/true);
-  co_return co_await std::move(answering);
-}
-
-asio::awaitable<std::optional<Response>> refuse_over_show_quota(Context& context, UserId seller,
-                                                                std::size_t more) {
-  auto counting = result_of(require_show_quota(context.call_by(std::move(seller)), more));
-  const auto within = co_await std::move(counting);
-  if (!within) co_return problem(within.error());
-  co_return std::nullopt;
+  co_return co_await respond(context, found, status, /*is_member=*/true);
 }
 
 // POST /api/productions {dates, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
-asio::awaitable<Response> post_production(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = seller_for(context, request, Action::manage_show);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  auto form =
-      read_production_form(request.body, nullptr, context.options.validation, context.market.now());
-  if (!form) co_return problem(form.error());
-  auto taxing = refuse_tax_without_invoices(context, *seller, form->details);
-  if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  const ProductionId id{aligned_show_id(attempt->id).bytes()};
-  auto counting = refuse_over_show_quota(context, *seller, form->dates.size());
-  const auto refusal = co_await std::move(counting);
-  if (refusal) {  // unless an earlier attempt has made these dates
-    auto reading = read_production(context, id);
-    const auto known = co_await std::move(reading);
-    if (!known) co_return *refusal;
+Reply post_production(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto seller = co_await seller_for(context, request, Action::manage_show);
+  auto form = co_await read_production_form(request.body, nullptr, context.options.validation,
+                                            context.market.now());
+  co_await refuse_tax_without_invoices(context, seller, form.details);
+  const auto claimed = co_await attempt_of(context, request);
+  const ProductionId id{aligned_show_id(claimed.id).bytes()};
+  const auto within =
+      co_await attempt(require_show_quota(context.call_by(seller), form.dates.size()));
+  if (!within) {  // unless an earlier attempt has made these dates
+    const auto known = co_await attempt(read_production(context, id));
+    if (!known) co_return problem(within.error());
   }
-  auto naming = name_organizer(context, *seller, form->details);
-  co_await std::move(naming);
-  const Production::Command create = Production::Create{{*seller, form->details, form->categories},
-                                                        dates_at(form->dates, attempt->id)};
-  auto answering = change_and_respond(context, id, create, 201);
-  Response response = co_await std::move(answering);
+  co_await name_organizer(context, seller, form.details);
+  const Production::Command create =
+      Production::Create{{seller, form.details, form.categories}, dates_at(form.dates, claimed.id)};
+  Response response = co_await response_of(change_and_respond(context, id, create, 201));
   if (response.status == 201) response.header("Location", "/api/productions/" + id.hex());
   co_return response;
 }
 
 // A date can be published while its production is a draft.
-asio::awaitable<std::optional<Response>> refuse_common_organizer(Context& context, Found found,
-                                                                 std::string organizer) {
-  if (organizer == found.show().details.organizer) co_return std::nullopt;
-  auto reading = read_dates_of(context, found, /*is_recent=*/false);
-  const auto dates = co_await std::move(reading);
+RouteTask<> refuse_common_organizer(Context& context, Found found, std::string organizer) {
+  if (organizer == found.show().details.organizer) co_return {};
+  const auto dates = co_await read_dates_of(context, found, /*is_recent=*/false);
   auto model = std::make_shared<Show::State>(found.show());
   model->was_published |= std::ranges::any_of(
       dates, [](const DateView& view) { return view.show && view.show->was_published; });
   const FoundShow as_published{found.model().id, model};
-  auto checking = refuse_organizer(context, as_published, std::move(organizer));
-  co_return co_await std::move(checking);
+  co_return co_await refuse_organizer(context, as_published, std::move(organizer));
 }
 
 // PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
 // The body is merged into the version that was read, so only that version may be replaced.
-asio::awaitable<Response> put_production(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  for (int attempt = 0; attempt < edit_attempts_max; ++attempt) {
-    auto finding = own_production(context, request, Action::manage_show);
-    auto found = co_await std::move(finding);
-    if (!found) co_return found.error();
-    const auto form = read_production_form(request.body, &found->show(), context.options.validation,
-                                           context.market.now());
-    if (!form) co_return problem(form.error());
-    auto checking = refuse_common_organizer(context, *found, form->details.organizer);
-    const auto refusal = co_await std::move(checking);
-    if (refusal) co_return *refusal;
-    auto taxing = refuse_tax_without_invoices(context, found->show().seller, form->details);
-    if (auto refused = co_await std::move(taxing)) co_return *std::move(refused);
-    const Production::Command edit = Production::Change{form->edit_by(found->show().seller)};
-    auto editing = result_of(
-        change_production(context.call_by({}), found->id, edit, found->production.version));
-    const auto edited = co_await std::move(editing);
+Reply put_production(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  for (int tries = 0; tries < edit_attempts_max; ++tries) {
+    auto found = co_await own_production(context, request, Action::manage_show);
+    const auto form = co_await read_production_form(
+        request.body, &found.show(), context.options.validation, context.market.now());
+    co_await refuse_common_organizer(context, found, form.details.organizer);
+    co_await refuse_tax_without_invoices(context, found.show().seller, form.details);
+    const Production::Command edit = Production::Change{form.edit_by(found.show().seller)};
+    const auto edited = co_await attempt(
+        change_production(context.call_by({}), found.id, edit, found.production.version));
     if (!edited && is(edited.error(), Rejection::stale_version)) continue;
     if (!edited) co_return show_problem(edited.error());
-    found->production = *edited;
-    auto answering = respond(context, *found, 200, /*is_member=*/true);
-    co_return co_await std::move(answering);
+    found.production = *edited;
+    co_return co_await respond(context, found, 200, /*is_member=*/true);
   }
   co_return problem(failed_with(Failure::overloaded).value());
 }
@@ -235,75 +186,49 @@ Validated<std::vector<Production::Date>> without_known(std::vector<Production::D
 }
 
 // POST /api/productions/:id/dates {dates}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-asio::awaitable<Response> post_dates(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto finding = own_production(context, request, Action::manage_show);
-  const auto found = co_await std::move(finding);
-  if (!found) co_return found.error();
-  const auto starts = read_dates(request.body, found->show().details, context.market.now());
-  if (!starts) co_return problem(starts.error());
-  auto claiming = attempt_of(context, request);
-  const auto attempt = co_await std::move(claiming);
-  if (!attempt) co_return attempt.error();
-  auto reading = read_dates_of(context, *found, /*is_recent=*/false);
-  const auto known = co_await std::move(reading);
-  const auto dates = without_known(dates_at(*starts, attempt->id), known);
-  if (!dates) co_return problem(dates.error());
-  auto counting = refuse_over_show_quota(context, found->show().seller, dates->size());
-  const auto refusal = co_await std::move(counting);
-  if (refusal && !dates->empty()) co_return *refusal;
-  const Production::Command add = Production::AddDates{found->show().seller, *dates};
-  auto answering = change_and_respond(context, found->id, add, 200);
-  co_return co_await std::move(answering);
+Reply post_dates(Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const auto found = co_await own_production(context, request, Action::manage_show);
+  const auto starts = co_await read_dates(request.body, found.show().details, context.market.now());
+  const auto claimed = co_await attempt_of(context, request);
+  const auto known = co_await read_dates_of(context, found, /*is_recent=*/false);
+  const auto dates = co_await without_known(dates_at(starts, claimed.id), known);
+  const auto within =
+      co_await attempt(require_show_quota(context.call_by(found.show().seller), dates.size()));
+  if (!within && !dates.empty()) co_return problem(within.error());
+  const Production::Command add = Production::AddDates{found.show().seller, dates};
+  co_return co_await change_and_respond(context, found.id, add, 200);
 }
 
 // Each draft needs the approval, also if it was added later or names an organizer of its own.
-asio::awaitable<std::optional<Response>> refuse_to_publish_all(Context& context, Found found) {
-  auto reading = read_dates_of(context, found, /*is_recent=*/false);
-  const auto dates = co_await std::move(reading);
+RouteTask<> refuse_to_publish_all(Context& context, Found found) {
+  const auto dates = co_await read_dates_of(context, found, /*is_recent=*/false);
   std::map<std::string, FoundShow> drafts;
   for (const DateView& view : dates)
     if (view.show && view.show->stage == Show::Stage::draft &&
         !found.production.state->is_behind(view.date))
       drafts.try_emplace(view.show->details.organizer, FoundShow{view.date.show, view.show});
-  for (const auto& draft : drafts) {
-    auto checking = refuse_to_publish(context, draft.second);
-    auto refusal = co_await std::move(checking);
-    if (refusal) co_return refusal;
-  }
-  auto checking = refuse_to_publish(context, found.model());
-  co_return co_await std::move(checking);
+  for (const auto& draft : drafts) co_await refuse_to_publish(context, draft.second);
+  co_return co_await refuse_to_publish(context, found.model());
 }
 
 // POST /api/productions/:id/{publish,stop,cancel}  ->  200 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> move_all(Show::Stage stage, Context& context, const Request& request) {
+Reply move_all(Show::Stage stage, Context& context, const Request& request) {
   const Action action = stage == Show::Stage::cancelled ? Action::cancel_show : Action::manage_show;
-  auto finding = own_production(context, request, action);
-  const auto found = co_await std::move(finding);
-  if (!found) co_return found.error();
-  if (stage == Show::Stage::published) {
-    auto checking = refuse_to_publish_all(context, *found);
-    const auto refusal = co_await std::move(checking);
-    if (refusal) co_return *refusal;
-  }
-  const Production::Command move = Production::Change{Show::MoveTo{found->show().seller, stage}};
-  auto answering = change_and_respond(context, found->id, move, 200);
-  co_return co_await std::move(answering);
+  const auto found = co_await own_production(context, request, action);
+  if (stage == Show::Stage::published) co_await refuse_to_publish_all(context, found);
+  const Production::Command move = Production::Change{Show::MoveTo{found.show().seller, stage}};
+  co_return co_await change_and_respond(context, found.id, move, 200);
 }
 
 // GET /api/productions/mine?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-asio::awaitable<Response> list_mine(Context& context, const Request& request) {
+Reply list_mine(Context& context, const Request& request) {
   constexpr std::string_view path = "/api/productions/mine";
-  auto asking_who = seller_for(context, request, Action::view_draft);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto scope = scope_of(context.history(), request, path, seller->text);
+  const auto seller = co_await seller_for(context, request, Action::view_draft);
+  const auto scope = scope_of(context.history(), request, path, seller.text);
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading =
-      result_of(context.market.productions, &ProductionService::productions_of, *seller, *wanted);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.productions.productions_of(seller, *wanted));
   if (!page) co_return list_problem(page.error());
   const auto write = [](JsonWriter& json, const ProductionRow& row) {
     write_production_summary(json, row.id, row.state);

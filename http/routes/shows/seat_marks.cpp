@@ -51,70 +51,50 @@ Validated<Show::MarkSeats> read_marking(Marking marking, std::string_view json,
 }
 
 // A production has no orders of its own.
-asio::awaitable<Answered<Availability>> availability_of(const PlanOwner& owner, Context& context,
-                                                        FoundShow show) {
+RouteTask<Availability> availability_of(const PlanOwner& owner, Context& context, FoundShow show) {
   if (!owner.is_show) co_return availability_of_draft(*show.state);
-  auto counting = read_allocation(context, std::move(show), Allocator::ReadAvailability{true});
-  const auto counts = co_await std::move(counting);
-  if (!counts) co_return tl::unexpected{counts.error()};
-  co_return counts->state->availability;
+  const auto counts =
+      co_await read_allocation(context, std::move(show), Allocator::ReadAvailability{true});
+  co_return counts.state->availability;
 }
 
-asio::awaitable<Response> marks_response(const PlanOwner& owner, Context& context, FoundShow show) {
-  auto counting = availability_of(owner, context, show);
-  const auto counts = co_await std::move(counting);
-  if (!counts) co_return problem(counts.error());
-  co_return private_json(200, seat_marks_json(show.id, show.state->seat_marks(), *counts));
+Reply marks_response(const PlanOwner& owner, Context& context, FoundShow show) {
+  const auto counts = co_await availability_of(owner, context, show);
+  co_return private_json(200, seat_marks_json(show.id, show.state->seat_marks(), counts));
 }
 
 // GET .../:id/seat-marks  ->  200 | 401 | 403 | 404 | 503
-asio::awaitable<Response> get_marks(PlanOwner owner, Context& context, const Request& request) {
-  auto finding = owner.own(context, request, Action::hold_seats);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto answering = marks_response(owner, context, *show);
-  co_return co_await std::move(answering);
+Reply get_marks(PlanOwner owner, Context& context, const Request& request) {
+  const auto show = co_await owner.own(context, request, Action::hold_seats);
+  co_return co_await marks_response(owner, context, show);
 }
 
 // This only spares the seller a surprise. The answer names any seat that is taken after it.
-asio::awaitable<std::optional<Response>> refuse_taken(const PlanOwner& owner, Context& context,
-                                                      FoundShow show,
-                                                      const std::vector<std::uint64_t>& seats) {
-  auto counting = availability_of(owner, context, show);
-  const auto counts = co_await std::move(counting);
-  if (!counts) co_return problem(counts.error());
+RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow show,
+                         const std::vector<std::uint64_t>& seats) {
+  const auto counts = co_await availability_of(owner, context, show);
   for (std::size_t i = 0; i < seats.size(); ++i)
-    if (!is_seat_free(counts->free_seats, seats[i]) &&
+    if (!is_seat_free(counts.free_seats, seats[i]) &&
         !mark_at(show.state->seat_marks(), seats[i]).is_off_sale())
-      co_return problem(Complaints{{code::ticket_reserved,
-                                    "The seat " + ticket_at(show.id, seats[i]).hex() + " is taken",
-                                    "ticketIds[" + std::to_string(i) + ']'}});
-  co_return std::nullopt;
+      co_return tl::unexpected{problem(Complaints{
+          {code::ticket_reserved, "The seat " + ticket_at(show.id, seats[i]).hex() + " is taken",
+           "ticketIds[" + std::to_string(i) + ']'}})};
+  co_return {};
 }
 
 // POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
 //   ->  200 | 400 | 401 | 403 | 404 | 503
-asio::awaitable<Response> mark(PlanOwner owner, Marking marking, Context& context,
-                               const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto finding = owner.own(context, request,
-                           marking == Marking::kind ? Action::manage_show : Action::hold_seats);
-  auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  const auto command = read_marking(marking, request.body, *show);
-  if (!command) co_return problem(command.error());
-  if (marking == Marking::hold || command->kind == SeatKind::unsold) {
-    auto checking = refuse_taken(owner, context, *show, command->seats);
-    const auto refusal = co_await std::move(checking);
-    if (refusal) co_return *refusal;
-  }
-  auto asking = result_of(owner.change(context.call_by(command->by), show->id, *command));
-  const auto marked = co_await std::move(asking);
+Reply mark(PlanOwner owner, Marking marking, Context& context, const Request& request) {
+  co_await parse_body(request, context.options.body);
+  const Action action = marking == Marking::kind ? Action::manage_show : Action::hold_seats;
+  auto show = co_await owner.own(context, request, action);
+  const auto command = co_await read_marking(marking, request.body, show);
+  if (marking == Marking::hold || command.kind == SeatKind::unsold)
+    co_await refuse_taken(owner, context, show, command.seats);
+  const auto marked = co_await attempt(owner.change(context.call_by(command.by), show.id, command));
   if (!marked) co_return show_problem(marked.error());
-  show->state = marked->state;
-  auto answering = marks_response(owner, context, *show);
-  co_return co_await std::move(answering);
+  show.state = marked->state;
+  co_return co_await marks_response(owner, context, show);
 }
 
 }  // namespace

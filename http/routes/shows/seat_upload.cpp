@@ -8,7 +8,6 @@
 #include "http/requests/shows/seat_import.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/shows/seat_view.hpp"
 
 namespace usher::http {
@@ -129,17 +128,15 @@ struct SeatUpload {
   }
 };
 
-asio::awaitable<Response> store_upload(PlanOwner owner, Context& context, const Request& request,
-                                       FoundShow show, SeatUpload& upload) {
+Reply store_upload(PlanOwner owner, Context& context, const Request& request, FoundShow show,
+                   SeatUpload& upload) {
   const UserId& seller = show.state->seller;
   Show::StorePlanPiece head{seller, upload.digest, upload.groups, 0, 0, {}};
   if (!upload.marks.empty()) head.marks = upload.marks;
-  auto storing = result_of(
+  const auto stored = co_await attempt(
       store_plan(context.call_by(seller), owner.change, show.id, head, std::move(upload.result)));
-  const auto stored = co_await std::move(storing);
   if (!stored) co_return show_problem(stored.error());
-  auto answering = owner.get(context, request);
-  co_return co_await std::move(answering);
+  co_return co_await owner.get(context, request);
 }
 
 // nullopt if there are too many, or one is no name.
@@ -188,46 +185,39 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
   return query;
 }
 
-asio::awaitable<Response> put_seats(PlanOwner owner, Context& context, const Request& request) {
-  auto finding = owner.own(context, request, Action::manage_show);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  if (show->state->stage != Show::Stage::draft)
+Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
+  const auto show = co_await owner.own(context, request, Action::manage_show);
+  if (show.state->stage != Show::Stage::draft)
     co_return error_response(400, code::invalid_show, "Only the seats of a draft can be changed");
-  if (const auto version = required_version(request, *show->state); !version)
-    co_return version.error();
-  const auto query = read_seat_query(request);
-  if (!query) co_return problem(query.error());
+  co_await required_version(request, *show.state);
+  const auto query = co_await read_seat_query(request);
   const auto upload = std::make_shared<SeatUpload>();
   if (!upload->read_content_type(request.headers.joined("Content-Type").value_or("")))
     co_return error_response(415, code::unsupported_media_type,
                              "Send seats as text/csv, or a pretix plan as application/json");
   if (request.headers.find("Content-Encoding").value_or("identity") != "identity")
     co_return error_response(415, code::unsupported_encoding, "The body must not be compressed");
-  if (upload->is_json && (query->is_columns_only || query->columns != ColumnMapping{}))
+  if (upload->is_json && (query.is_columns_only || query.columns != ColumnMapping{}))
     co_return error_response(400, code::invalid_parameter, "Only a CSV file has columns");
-  upload->is_columns_only = query->is_columns_only;
-  upload->show = show->id;
+  upload->is_columns_only = query.is_columns_only;
+  upload->show = show.id;
   upload->rules = {context.options.validation,
-                   show->state->categories,
-                   query->is_preview,
-                   query->columns,
-                   query->aisles,
-                   query->unsold};
+                   show.state->categories,
+                   query.is_preview,
+                   query.columns,
+                   query.aisles,
+                   query.unsold};
   upload->file = request.body;
 
-  auto parsing = result_of(context.market.shows, &ShowService::compute, client_key(request.client),
-                           [upload] { upload->parse(); });
-  const auto parsed = co_await std::move(parsing);
-  if (!parsed) co_return problem(parsed.error());
+  const auto parse = [upload] { upload->parse(); };
+  co_await context.market.shows.compute(client_key(request.client), parse);
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);
-  if (query->is_preview || query->is_columns_only)
+  if (query.is_preview || query.is_columns_only)
     co_return json_response(200, std::move(upload->result));
-  auto storing = store_upload(owner, context, request, *show, *upload);
-  co_return co_await std::move(storing);
+  co_return co_await store_upload(owner, context, request, show, *upload);
 }
 
-asio::awaitable<Response> replay_seats(PlanOwner owner, Context& context, const Request& request) {
+Reply replay_seats(PlanOwner owner, Context& context, const Request& request) {
   const auto query = read_seat_query(request);
   const bool stores_nothing = query && (query->is_preview || query->is_columns_only);
   return stores_nothing ? put_seats(owner, context, request) : owner.get(context, request);

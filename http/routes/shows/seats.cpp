@@ -10,7 +10,6 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/compression.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/shows/seat_view.hpp"
 
 namespace usher::http {
@@ -40,9 +39,8 @@ using Updates = SharedReads<AvailabilityUpdates>;
 
 Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
   auto bytes = co_await owner.plan_bytes(call, show.id, show.state->plan);
-  if (!bytes) co_return tl::unexpected{bytes.error()};
   const auto loaded = std::make_shared<LoadedPlan>();
-  const std::function<void()> render = [loaded, show, stored = *std::move(bytes)] {
+  const std::function<void()> render = [loaded, show, stored = std::move(bytes)] {
     if (!stored.empty()) loaded->plan = decode_plan(stored).value();  // a worker reports the throw
     for (std::string& name : loaded->plan.categories) name = show.state->plan.category_for(name);
     loaded->json = plan_json(show.id, loaded->plan);
@@ -51,41 +49,36 @@ Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
     loaded->gzip_etag = content_etag(loaded->gzip);
   };
   const std::string client = "seating plans";
-  const auto ran = co_await compute_on_worker(call.market, client, render);
-  if (!ran) co_return tl::unexpected{ran.error()};
+  co_await compute_on_worker(call.market, client, render);
   co_return loaded;
 }
 
-asio::awaitable<Answered<Plans::Value>> plan_of(Plans& plans, Context& context,
-                                                const PlanOwner& owner, const FoundShow& show) {
+Task<Plans::Value> plan_of(Plans& plans, Context& context, const PlanOwner& owner,
+                           const FoundShow& show) {
   const Plans::Read read = [owner, call = context.call_by({}), show](const Plans::Value&,
                                                                      Callback<Plans::Value> done) {
-    load_plan(owner, call, show)(std::move(done));
+    load_plan(owner, call, show).start(std::move(done));
   };
-  return answer_of<Plans::Value>(std::bind_front(&Plans::get, &plans,
-                                                 show.id.hex() + plan_identity(show.state->plan),
-                                                 context.steady_now(), read));
+  return from_callback<Plans::Value>(
+      std::bind_front(&Plans::get, &plans, show.id.hex() + plan_identity(show.state->plan),
+                      context.steady_now(), read));
 }
 
-asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
-                                   const Request& request) {
-  auto finding = owner.visible(context, request);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto loading = plan_of(*plans, context, owner, *show);
-  const auto plan = co_await std::move(loading);
-  if (!plan) co_return problem(plan.error());
+Reply get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
+               const Request& request) {
+  const auto show = co_await owner.visible(context, request);
+  const auto plan = co_await plan_of(*plans, context, owner, show);
   auto response = json_response(200, {});
-  const LoadedPlan& loaded = **plan;
+  const LoadedPlan& loaded = *plan;
   const bool compresses =
       !loaded.gzip.empty() &&
       accept_names(request.headers.find("Accept-Encoding").value_or(""), "gzip");
   response.shared_body =
-      std::shared_ptr<const std::string>(*plan, compresses ? &loaded.gzip : &loaded.json);
+      std::shared_ptr<const std::string>(plan, compresses ? &loaded.gzip : &loaded.json);
   response.header("ETag", compresses ? loaded.gzip_etag : loaded.etag);
   if (!loaded.gzip.empty()) response.header("Vary", "Accept-Encoding");
   if (compresses) response.header("Content-Encoding", "gzip");
-  if (owner.is_show && show->state->was_published && !show->state->is_taken_down)
+  if (owner.is_show && show.state->was_published && !show.state->is_taken_down)
     response.header("Cache-Control", "public, max-age=3600");
   co_return response;
 }
@@ -148,53 +141,37 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
   return response;
 }
 
-asio::awaitable<Response> list_seats(std::shared_ptr<Plans> plans, Context& context,
-                                     const Request& request) {
-  const auto range = read_range(request, context.options.pages.unpaged_rows_max);
-  if (!range) co_return problem(range.error());
-  auto finding = visible_show(context, request);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto loading = plan_of(*plans, context, of_show, *show);
-  const auto plan = co_await std::move(loading);
-  if (!plan) co_return problem(plan.error());
-  auto counting = read_allocation(context, *show, Allocator::ReadAvailability{true});
-  const auto counts = co_await std::move(counting);
-  if (!counts) co_return problem(counts.error());
-  co_return seat_list(show->view(context, &counts->state->availability), (*plan)->plan, *range);
+Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request& request) {
+  const auto range = co_await read_range(request, context.options.pages.unpaged_rows_max);
+  const auto show = co_await visible_show(context, request);
+  const auto plan = co_await plan_of(*plans, context, of_show, show);
+  const auto counts = co_await read_allocation(context, show, Allocator::ReadAvailability{true});
+  co_return seat_list(show.view(context, &counts.state->availability), plan->plan, range);
 }
 
-void load_updates(Context* context, ShowId id, Updates::Value previous,
-                  Callback<Updates::Value> done) {
-  // The callbacks may outlive the context.
-  Market* market = &context->market;
-  const Currency currency = context->options.currency();
-  const TimeMs deadline = context->deadline();
-  market->shows.get(id, deadline, [=](const Answered<Seen<Show>>& show) {
-    if (!show) return done(tl::unexpected(show.error()));
-    if (!show->state->was_published || show->state->is_taken_down)
-      return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
-    market->allocation.allocate(
-        id, Allocator::ReadAvailability{true}, deadline,
-        [=](const Answered<Seen<Allocator>>& counts) {
-          if (!counts) return done(tl::unexpected(counts.error()));
-          const ShowView view{id, *show->state, &counts->state->availability, currency,
-                              market->now()};
-          done(std::make_shared<const AvailabilityUpdates>(view, previous.get()));
-        });
-  });
+Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,
+                                  Updates::Value previous) {
+  const TimeMs deadline = call.deadline();
+  const auto show = co_await call.market.shows.get(id, deadline);
+  if (!show.state->was_published || show.state->is_taken_down)
+    co_return rejected_as(Rejection::not_found);
+  const auto counts =
+      co_await call.market.allocation.allocate(id, Allocator::ReadAvailability{true}, deadline);
+  const ShowView view{id, *show.state, &counts.state->availability, currency, call.market.now()};
+  co_return std::make_shared<const AvailabilityUpdates>(view, previous.get());
 }
 
-asio::awaitable<Response> get_availability(std::shared_ptr<Updates> updates, Context& context,
-                                           const Request& request) {
+Reply get_availability(std::shared_ptr<Updates> updates, Context& context, const Request& request) {
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  const Updates::Read read = std::bind_front(load_updates, &context, *id);
-  auto loading = answer_of<Updates::Value>(
+  const Updates::Read read = [call = context.call_by({}), id,
+                              currency = context.options.currency()](
+                                 Updates::Value previous, Callback<Updates::Value> done) {
+    load_updates(call, *id, currency, std::move(previous)).start(std::move(done));
+  };
+  const auto current = co_await from_callback<Updates::Value>(
       std::bind_front(&Updates::get, updates, id->hex(), context.steady_now(), read));
-  const auto current = co_await std::move(loading);
-  if (!current) co_return problem(current.error());
-  co_return json_response(200, (*current)->since(request.query_param("since").value_or("")));
+  co_return json_response(200, current->since(request.query_param("since").value_or("")));
 }
 
 }  // namespace

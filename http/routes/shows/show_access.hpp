@@ -9,7 +9,6 @@
 #include "actors/market/shows/show_service.hpp"
 #include "http/routes/context.hpp"
 #include "http/views/shows/show_view.hpp"
-#include "service/ask.hpp"
 
 namespace usher::http {
 
@@ -21,42 +20,34 @@ struct FoundShow {
     return {id, *state, availability, context.options.currency(), context.market.now()};
   }
 };
-using ShowLookup = tl::expected<FoundShow, Response>;
 
 // The show in the path. A draft, or a show that was taken down, is 404 to everybody but its
 // seller's members.
-[[nodiscard]] asio::awaitable<ShowLookup> visible_show(Context& context, const Request& request);
+RouteTask<FoundShow> visible_show(Context& context, const Request& request);
 // Likewise, and 401 or 403 unless the caller may do this to it.
-[[nodiscard]] asio::awaitable<ShowLookup> own_show(Context& context, const Request& request,
-                                                   Action action);
+RouteTask<FoundShow> own_show(Context& context, const Request& request, Action action);
 // Whether the request comes from the seller, a member or an API key. Otherwise 503.
-[[nodiscard]] asio::awaitable<tl::expected<bool, Response>> sees_drafts_of(Context& context,
-                                                                           const Request& request,
-                                                                           UserId seller);
-// nullopt if the caller may do this. A stranger gets 404 for what is not public.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unless_allowed(
-    Context& context, Principal caller, Action action, UserId seller, bool is_public);
+RouteTask<bool> sees_drafts_of(Context& context, const Request& request, UserId seller);
+// Refuses unless the caller may do this. A stranger gets 404 for what is not public.
+RouteTask<> refuse_unless_allowed(Context& context, Principal caller, Action action, UserId seller,
+                                  bool is_public);
 // 400, 403 or 503 unless the seller is approved and can be paid.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_to_publish(Context& context,
-                                                                         FoundShow show);
+RouteTask<> refuse_to_publish(Context& context, FoundShow show);
 
 // The same for a new organizer of what is published.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_organizer(Context& context,
-                                                                        FoundShow show,
-                                                                        std::string organizer);
+RouteTask<> refuse_organizer(Context& context, FoundShow show, std::string organizer);
 // 400 or 503 if the details have a tax rate, and the seller has nothing to put on an invoice.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_tax_without_invoices(
-    Context& context, UserId seller, const Show::Details& details);
+RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
+                                        const Show::Details& details);
 // A missing organizer becomes the name of the seller's organisation, if that can be read.
-[[nodiscard]] asio::awaitable<void> name_organizer(Context& context, UserId seller,
-                                                   Show::Details& details);
+RouteTask<> name_organizer(Context& context, UserId seller, Show::Details& details);
 
 // What has a seating plan and a picture: a show, or the model of a production, which then has the
 // production's id.
 struct PlanOwner {
-  asio::awaitable<ShowLookup> (*visible)(Context&, const Request&);
-  asio::awaitable<ShowLookup> (*own)(Context&, const Request&, Action);
-  asio::awaitable<Response> (*get)(Context&, const Request&);
+  RouteTask<FoundShow> (*visible)(Context&, const Request&);
+  RouteTask<FoundShow> (*own)(Context&, const Request&, Action);
+  Reply (*get)(Context&, const Request&);
   ShowChange change;
   Task<std::string> (*plan_bytes)(Invocation, ShowId, Show::StoredPlan);
   bool is_show = true;
@@ -70,16 +61,13 @@ extern const PlanOwner of_production;
     const Request& request, const Show::State& show);
 
 // `read` is ReadAvailability or ReadSales. A draft starts no allocator.
-[[nodiscard]] asio::awaitable<Answered<Seen<Allocator>>> read_allocation(Context& context,
-                                                                         FoundShow show,
-                                                                         Allocator::Command read);
+Task<Seen<Allocator>> read_allocation(Context& context, FoundShow show, Allocator::Command read);
 
 // The show with its counts. After a write they are left out if they cannot be read.
-[[nodiscard]] asio::awaitable<Response> show_response(Context& context, const Request& request,
-                                                      FoundShow show, int status,
-                                                      const Voucher::State* code = nullptr);
+Reply show_response(Context& context, const Request& request, FoundShow show, int status,
+                    const Voucher::State* code = nullptr);
 // GET /api/shows/:id, which also answers repeated writes.
-[[nodiscard]] asio::awaitable<Response> get_show(Context& context, const Request& request);
+Reply get_show(Context& context, const Request& request);
 // Adds the reason to invalid_show.
 [[nodiscard]] Response show_problem(const Refusal& refusal);
 // Empty if the request names no usable host.
@@ -87,8 +75,7 @@ extern const PlanOwner of_production;
                                         const ShowId& id);
 
 // Enough of the public list to draw the home page's first posters. Empty if it cannot be read.
-[[nodiscard]] asio::awaitable<std::string> first_posters_json(Context& context,
-                                                              const Request& request);
+RouteTask<std::string> first_posters_json(Context& context, const Request& request);
 
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);

@@ -20,12 +20,10 @@ std::optional<ShowId> id_under(std::string_view prefix, const Request& request) 
 }
 
 // What the API would answer to this visitor, or empty.
-asio::awaitable<std::string> json_from(PlanOwner owner, Context& context, Request request,
-                                       ShowId id) {
+RouteTask<std::string> json_from(PlanOwner owner, Context& context, Request request, ShowId id) {
   request.method = "GET";
   request.path_params.assign(1, {"id", id.hex()});
-  auto answering = owner.get(context, request);
-  Response response = co_await std::move(answering);
+  Response response = co_await response_of(owner.get(context, request));
   if (response.status != 200) response.body.clear();
   co_return std::move(response.body);
 }
@@ -41,21 +39,21 @@ ShowHead head_in(const std::string& production_json) {
 }  // namespace
 }  // namespace show_pages
 
-asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Request& request) {
+RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request) {
   if (const auto production = show_pages::id_under("productions/", request)) {
-    auto asking = show_pages::json_from(of_production, context, Request{}, *production);
-    const std::string json = co_await std::move(asking);
+    const Request anonymous{};
+    const std::string json =
+        co_await show_pages::json_from(of_production, context, anonymous, *production);
     if (!json.empty()) co_return show_pages::head_in(json);
   }
   const auto id = show_pages::id_under("shows/", request);
   if (!id) co_return std::nullopt;
-  auto reading = get<Show>(context.market.shows, *id, context.deadline());
-  const auto seen = co_await std::move(reading);
+  const auto seen = co_await attempt(context.market.shows.get(*id, context.deadline()));
   if (!seen || !seen->state->was_published || seen->state->is_taken_down) co_return std::nullopt;
 
   const FoundShow show{*id, seen->state};
-  auto counting = read_allocation(context, show, Allocator::ReadAvailability{});
-  const auto counts = co_await std::move(counting);
+  const auto counts =
+      co_await attempt(read_allocation(context, show, Allocator::ReadAvailability{}));
   const ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
   const std::string schema = show_schema_json(view, origin_of(context, request));
   const Show::Details& details = show.state->details;
@@ -65,18 +63,17 @@ asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Reque
       picture, "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>"};
 }
 
-asio::awaitable<std::optional<FirstShows>> first_shows(Context& context, const Request& request) {
+RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request) {
   const auto show = show_pages::id_under("shows/", request);
   const auto id = show ? show : show_pages::id_under("productions/", request);
   FirstShows first;
   if (id) {
     first.name = show ? "show" : "production";
-    auto asking = show_pages::json_from(show ? of_show : of_production, context, request, *id);
-    first.json = co_await std::move(asking);
+    const PlanOwner& owner = show ? of_show : of_production;
+    first.json = co_await show_pages::json_from(owner, context, request, *id);
   } else if (request.path == "/" || request.path == "/shows") {
     first.name = "shows";
-    auto asking = first_posters_json(context, request);
-    first.json = co_await std::move(asking);
+    first.json = co_await first_posters_json(context, request);
   }
   if (first.json.empty()) co_return std::nullopt;
   co_return first;

@@ -17,8 +17,7 @@ struct ShowHead {
 
 // nullopt unless the path is /shows/:id or /productions/:id, and that is public and can be read
 // now.
-[[nodiscard]] asio::awaitable<std::optional<ShowHead>> show_head(Context& context,
-                                                                 const Request& request);
+RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request);
 
 // A field of the page's initial state.
 struct FirstShows {
@@ -26,7 +25,6 @@ struct FirstShows {
   std::string json;
 };
 // nullopt if this page has none, or they cannot be read now.
-[[nodiscard]] asio::awaitable<std::optional<FirstShows>> first_shows(Context& context,
-                                                                     const Request& request);
+RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request);
 
 }  // namespace usher::http

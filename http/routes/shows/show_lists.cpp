@@ -63,19 +63,14 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
   return search;
 }
 
-asio::awaitable<Response> show_list(Context& context, const Request& request, std::string_view path,
-                                    const ListScope& scope, const Page<ShowRow>& page,
-                                    bool is_for_member = false) {
+Reply show_list(Context& context, const Request& request, std::string_view path,
+                const ListScope& scope, const Page<ShowRow>& page, bool is_for_member = false) {
   std::vector<ShowId> listed;
   for (const ShowRow& row : page.rows)
     if (row.state.is_listed()) listed.push_back(row.id);
-  auto reading =
-      result_of(context.market.allocation, &AllocationService::sold_out_among, std::move(listed));
-  const auto sold_out = co_await std::move(reading);
-  if (!sold_out) co_return problem(sold_out.error());
+  const auto sold_out = co_await context.market.allocation.sold_out_among(std::move(listed));
   const auto write_one = [&](JsonWriter& json, const ShowRow& row) {
-    const bool is_sold_out =
-        std::find(sold_out->begin(), sold_out->end(), row.id) != sold_out->end();
+    const bool is_sold_out = std::find(sold_out.begin(), sold_out.end(), row.id) != sold_out.end();
     write_show(json, {row.id, row.state, nullptr, context.options.currency(), context.market.now(),
                       is_sold_out, is_for_member});
   };
@@ -91,33 +86,28 @@ asio::awaitable<Response> show_list(Context& context, const Request& request, st
   co_return response;
 }
 
-asio::awaitable<Response> list_shows(Context& context, const Request& request) {
+Reply list_shows(Context& context, const Request& request) {
   constexpr std::string_view path = "/api/shows";
   const std::string from{request.query_param("from").value_or("")};
   const auto scope = scope_of(context.history(), request, path, from);
   const auto search = read_show_search(context, request, scope);
   if (!search) co_return list_problem(search.error());
-  auto reading = result_of(context.market.shows, &ShowService::search, *search);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.shows.search(*search));
   if (!page) co_return list_problem(page.error());
-  auto rendering = show_list(context, request, path, scope, *page);
-  co_return co_await std::move(rendering);
+  co_return co_await show_list(context, request, path, scope, *page);
 }
 
-asio::awaitable<Response> list_my_shows(Context& context, const Request& request) {
+Reply list_my_shows(Context& context, const Request& request) {
   constexpr std::string_view path = "/api/shows/mine";
-  auto asking_who = seller_for(context, request, Action::view_draft);
-  const auto seller = co_await std::move(asking_who);
-  if (!seller) co_return seller.error();
-  const auto scope = scope_of(context.history(), request, path, seller->text);
+  const auto seller = co_await seller_for(context, request, Action::view_draft);
+  const auto scope = scope_of(context.history(), request, path, seller.text);
   auto wanted = read_page(request, show_page_limits(context), scope);
   if (!wanted) co_return list_problem(wanted.error());
   wanted->may_be_partial = prefers_partial(request);
-  auto reading = result_of(context.market.shows, &ShowService::shows_of, *seller, *wanted);
-  const auto page = co_await std::move(reading);
+  const auto page = co_await attempt(context.market.shows.shows_of(seller, *wanted));
   if (!page) co_return list_problem(page.error());
-  auto rendering = show_list(context, request, path, scope, *page, /*is_for_member=*/true);
-  auto response = co_await std::move(rendering);
+  auto response =
+      co_await response_of(show_list(context, request, path, scope, *page, /*is_for_member=*/true));
   response.header("Cache-Control", "private, no-cache");
   co_return response;
 }
@@ -139,19 +129,17 @@ Page<ShowRow> for_posters(std::vector<ShowRow> rows) {
 
 }  // namespace
 
-asio::awaitable<std::string> first_posters_json(Context& context, const Request& request) {
+RouteTask<std::string> first_posters_json(Context& context, const Request& request) {
   constexpr std::size_t dates_read = 48;
   ShowSearch search;
   search.from = earliest_listed_start(context);
   search.page.limit = dates_read;
   search.page.client = client_key(request.client);
-  auto reading = result_of(context.market.shows, &ShowService::search, std::move(search));
-  auto page = co_await std::move(reading);
+  auto page = co_await attempt(context.market.shows.search(std::move(search)));
   if (!page) co_return std::string{};
   const Page<ShowRow> posters = for_posters(std::move(page->rows));
   const ListScope scope{};
-  auto rendering = show_list(context, request, {}, scope, posters);
-  Response response = co_await std::move(rendering);
+  Response response = co_await response_of(show_list(context, request, "", scope, posters));
   if (response.status != 200) response.body.clear();
   co_return std::move(response.body);
 }

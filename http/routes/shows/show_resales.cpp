@@ -7,7 +7,6 @@
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/shows/show_access.hpp"
-#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace show_resales {
@@ -52,34 +51,28 @@ Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
 }
 
 Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
-  const auto show =
-      co_await task_of(call.market.shows, &ShowService::get_recent, id, call.deadline());
-  if (!show) co_return tl::unexpected{show.error()};
-  const Show::State& state = *show->state;
+  const auto show = co_await call.market.shows.get_recent(id, call.deadline());
+  const Show::State& state = *show.state;
   if (!state.was_published || state.is_taken_down) co_return rejected_as(Rejection::not_found);
-  Answered<std::vector<TicketRow>> rows;
+  std::vector<TicketRow> rows;
   if (state.stage == Show::Stage::published && call.market.now() < state.trade_ends_at())
-    rows = co_await task_of(call.market.allocation, &AllocationService::resales_of, id);
-  if (!rows) co_return tl::unexpected{rows.error()};
-  co_return render(state, *std::move(rows), currency);
+    rows = co_await call.market.allocation.resales_of(id);
+  co_return render(state, std::move(rows), currency);
 }
 
 // GET /api/shows/:id/resales  ->  200 | 404 | 503
-asio::awaitable<Response> get_resales(std::shared_ptr<Cache> cache, Context& context,
-                                      const Request& request) {
+Reply get_resales(std::shared_ptr<Cache> cache, Context& context, const Request& request) {
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return not_found();
   const Cache::Read read = [call = context.call_by({}), id, currency = context.options.currency()](
                                const Cache::Value&, Callback<Cache::Value> done) {
-    load(call, *id, currency)(std::move(done));
+    load(call, *id, currency).start(std::move(done));
   };
-  auto loading = answer_of<Cache::Value>(
+  const auto current = co_await from_callback<Cache::Value>(
       std::bind_front(&Cache::get, cache, id->hex(), context.steady_now(), read));
-  const auto current = co_await std::move(loading);
-  if (!current) co_return problem(current.error());
   auto response = json_response(200, {});
-  response.shared_body = std::shared_ptr<const std::string>(*current, &(*current)->json);
-  response.header("ETag", (*current)->etag);
+  response.shared_body = std::shared_ptr<const std::string>(current, &current->json);
+  response.header("ETag", current->etag);
   co_return response;
 }
 

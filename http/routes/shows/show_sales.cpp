@@ -6,7 +6,6 @@
 #include "http/front/json.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/shows/show_access.hpp"
-#include "http/views/problem.hpp"
 #include "http/views/shows/sales_csv.hpp"
 
 namespace usher::http {
@@ -16,16 +15,12 @@ constexpr std::size_t sales_export_page_rows = 2'000;
 // An export is built in memory: up to about 200 MB for the largest show.
 constexpr long sales_exports_max = 4;
 
-asio::awaitable<Response> get_show_sales(Context& context, const Request& request) {
-  auto finding = own_show(context, request, Action::view_sale);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto counting = read_allocation(context, *show, Allocator::ReadSales{});
-  const auto counts = co_await std::move(counting);
-  if (!counts) co_return problem(counts.error());
-  const Allocator::State& state = *counts->state;
+Reply get_show_sales(Context& context, const Request& request) {
+  const auto show = co_await own_show(context, request, Action::view_sale);
+  const auto counts = co_await read_allocation(context, show, Allocator::ReadSales{});
+  const Allocator::State& state = *counts.state;
   co_return private_json(200,
-                         show_sales_json(show->view(context, &state.availability), state.sales));
+                         show_sales_json(show.view(context, &state.availability), state.sales));
 }
 
 struct RunningExport {
@@ -34,69 +29,50 @@ struct RunningExport {
   ~RunningExport() { --count; }
 };
 
-asio::awaitable<Answered<void>> learn_paid_orders(Context& context, ShowId show, PageRequest wanted,
-                                                  SalesCsv& csv) {
+RouteTask<> learn_paid_orders(Context& context, ShowId show, PageRequest wanted, SalesCsv& csv) {
   do {
-    auto reading = result_of(context.market.ledger, &LedgerService::paid_orders_of, show, wanted);
-    const auto page = co_await std::move(reading);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const OrderRow& order : page->rows) csv.learn(order.id, order.state);
-    wanted.after = page->next;
+    const auto page = co_await context.market.ledger.paid_orders_of(show, wanted);
+    for (const OrderRow& order : page.rows) csv.learn(order.id, order.state);
+    wanted.after = page.next;
   } while (wanted.after);
-  co_return Answered<void>{};
+  co_return {};
 }
 
 // Without the list of paid orders, only the orders of resold tickets are read, one at a time.
-asio::awaitable<Answered<void>> write_sales(Context& context, ShowId show, PageRequest wanted,
-                                            SalesCsv& csv) {
+RouteTask<> write_sales(Context& context, ShowId show, PageRequest wanted, SalesCsv& csv) {
   const bool has_list = all_nodes_read_release_0_4();
-  if (has_list) {
-    auto learning = learn_paid_orders(context, show, wanted, csv);
-    const auto learned = co_await std::move(learning);
-    if (!learned) co_return learned;
-  }
+  if (has_list) co_await learn_paid_orders(context, show, wanted, csv);
   do {
-    auto reading = result_of(context.market.shows, &ShowService::tickets_of, show, wanted);
-    const auto page = co_await std::move(reading);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const TicketRow& ticket : page->rows) {
+    const auto page = co_await context.market.shows.tickets_of(show, wanted);
+    for (const TicketRow& ticket : page.rows) {
       std::vector<OrderId> unknown;
       if (has_list || !ticket.state.resales.empty()) unknown = csv.unknown_orders(ticket.state);
       for (const OrderId& id : unknown) {
-        auto looking = get<Order>(context.market.orders, id, context.deadline());
-        const auto order = co_await std::move(looking);
-        if (!order) co_return tl::unexpected{order.error()};
-        csv.learn(id, *order->state);
+        const auto order = co_await context.market.orders.get(id, context.deadline());
+        csv.learn(id, *order.state);
       }
       csv.learn_holder(ticket.state);
     }
-    auto addressing = result_of(addresses_of(context.call_by({}), csv.take_new_users()));
-    const auto addresses = co_await std::move(addressing);
-    if (!addresses) co_return tl::unexpected{addresses.error()};
-    csv.learn_addresses(*addresses);
-    for (const TicketRow& ticket : page->rows) csv.add(ticket);
-    wanted.after = page->next;
+    const auto addresses = co_await addresses_of(context.call_by({}), csv.take_new_users());
+    csv.learn_addresses(addresses);
+    for (const TicketRow& ticket : page.rows) csv.add(ticket);
+    wanted.after = page.next;
   } while (wanted.after);
-  co_return Answered<void>{};
+  co_return {};
 }
 
-asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> exports,
-                                            Context& context, const Request& request) {
-  auto finding = own_show(context, request, Action::view_sale);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  const auto separator = read_separator(request);
-  if (!separator) co_return problem(separator.error());
+Reply export_show_sales(std::shared_ptr<std::atomic<long>> exports, Context& context,
+                        const Request& request) {
+  const auto show = co_await own_show(context, request, Action::view_sale);
+  const auto separator = co_await read_separator(request);
   const RunningExport running{*exports};
   if (!running.is_allowed) co_return too_many_requests(1);
 
-  SalesCsv csv{*show->state, context.options.currency(), *separator};
+  SalesCsv csv{*show.state, context.options.currency(), separator};
   const PageRequest first{sales_export_page_rows, {}, client_key(request.client)};
-  auto writing = write_sales(context, show->id, first, csv);
-  const auto written = co_await std::move(writing);
-  if (!written) co_return problem(written.error());
+  co_await write_sales(context, show.id, first, csv);
 
-  co_return csv_download(csv.take(), "sales-" + show->id.hex());
+  co_return csv_download(csv.take(), "sales-" + show.id.hex());
 }
 
 }  // namespace

@@ -8,7 +8,6 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/json_views.hpp"
-#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace room_routes {
@@ -44,17 +43,13 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
 }
 
 // POST (join), GET (poll) and DELETE (leave) /api/shows/:id/queue  ->  200 | 401 | 404 | 503
-asio::awaitable<Response> queue(RoomAction action, Context& context, const Request& request) {
-  auto asking = user_or_visitor(context, request);
-  const auto session = co_await std::move(asking);
-  if (!session) co_return session.error();
+Reply queue(RoomAction action, Context& context, const Request& request) {
+  const auto session = co_await user_or_visitor(context, request);
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto visiting = result_of(context.market.rooms.visit(context.call_by(session->user), *id, action,
-                                                       queue_token(request, *id)));
-  const auto visited = co_await std::move(visiting);
-  if (!visited) co_return problem(visited.error());
-  co_return place_response(context, *id, *visited);
+  const auto visited = co_await context.market.rooms.visit(context.call_by(session.user), *id,
+                                                           action, queue_token(request, *id));
+  co_return place_response(context, *id, visited);
 }
 
 }  // namespace

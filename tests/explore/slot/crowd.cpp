@@ -59,14 +59,14 @@ void Crowd::publish_show(const std::function<void()>& settle) {
     if (!answer) findings_.report("setup", sim::describe(answer.error()));
   };
   const auto onboard = [&](const UserId& user) {
-    market_->payments.record_payout_account(user, "acct_" + user.text, true, options().deadline,
-                                            must_succeed);
+    market_->payments.record_payout_account(user, "acct_" + user.text, true, options().deadline)
+        .start(must_succeed);
   };
   onboard(seller);
   for (const UserId& buyer : buyers) onboard(buyer);
   show_ = aligned_show_id(ShowId::mint(market_->now(), 0, 0).bytes());
   for (const Show::Command& command : publication(market_->now())) {
-    market_->shows.ask(show_, command, options(), must_succeed);
+    market_->shows.ask(show_, command, options()).start(must_succeed);
     settle();
   }
 }
@@ -89,21 +89,22 @@ void Crowd::order(test::Dice& dice, const TicketId& seat, bool is_resale) {
       is_resale ? WantedItem{{}, 1, false, seat} : WantedItem{stalls, 1 + dice.below(3)};
   const std::string request = is_resale ? "reserve resale " + brief(seat)
                                         : "hold " + std::to_string(item.quantity) + " seats";
-  market_->allocation.allocate(
-      show_, Allocator::Hold{id, dice.any_of(buyers), {item}, hold_ms}, options().deadline,
-      expect_answer<Seen<Allocator>>(request + " for " + brief(id),
-                                     [this, id] { return hall_.orders.contains(id); }));
+  market_->allocation
+      .allocate(show_, Allocator::Hold{id, dice.any_of(buyers), {item}, hold_ms},
+                options().deadline)
+      .start(expect_answer<Seen<Allocator>>(request + " for " + brief(id),
+                                            [this, id] { return hall_.orders.contains(id); }));
 }
 
 void Crowd::pay_or_cancel(test::Dice& dice, const OrderId& id) {
   const UserId& buyer = hall_.orders.at(id).buyer;
   const auto has_ended = [this, id] { return hall_.orders.at(id).has_ended(); };
   if (dice.one_in(4))
-    return market_->orders.ask(id, Order::Cancel{buyer}, options(),
-                               expect_answer<Seen<Order>>("cancel " + brief(id), has_ended));
+    return market_->orders.ask(id, Order::Cancel{buyer}, options())
+        .start(expect_answer<Seen<Order>>("cancel " + brief(id), has_ended));
   const auto payment = PaymentId::mint(show_.made_at(), show_.slot(), dice.bits());
-  market_->orders.pay(id, {payment, buyer, "tok_visa"}, options(),
-                      expect_answer<Seen<Order>>("pay " + brief(id), has_ended));
+  market_->orders.pay(id, {payment, buyer, "tok_visa"}, options())
+      .start(expect_answer<Seen<Order>>("pay " + brief(id), has_ended));
 }
 
 void Crowd::refund(test::Dice& dice, const OrderId& id, const TicketId& seat) {
@@ -112,16 +113,16 @@ void Crowd::refund(test::Dice& dice, const OrderId& id, const TicketId& seat) {
       .by_operator = true,
       .tickets = {seat},
       .relist = true};
-  market_->allocation.allocate(show_, Allocator::Refund{id, request}, options().deadline,
-                               expect_answer<Seen<Allocator>>("refund " + brief(seat)));
+  market_->allocation.allocate(show_, Allocator::Refund{id, request}, options().deadline)
+      .start(expect_answer<Seen<Allocator>>("refund " + brief(seat)));
 }
 
 // This goes to the ticket's own actor, and so competes with the transactions.
 void Crowd::offer(const OrderId& id, const TicketId& seat) {
   const Ticket::OfferResale command{
       {hall_.orders.at(id).buyer, id}, seat_price, /*by_payout=*/true};
-  market_->tickets.ask(seat, command, options(),
-                       expect_answer<Seen<Ticket>>("offer " + brief(seat)));
+  market_->tickets.ask(seat, command, options())
+      .start(expect_answer<Seen<Ticket>>("offer " + brief(seat)));
 }
 
 }  // namespace usher::explore::slot

@@ -34,9 +34,7 @@ struct Shop : ShopCluster {
   }
   void place_order(TicketId id, DurationMs hold = hold_ms) {
     listed = id;
-    const auto made = await<Reservation>([&](auto done) {
-      reserve_ticket(market(), id, the_buyer, hold, {{}, deadline()}, done);
-    });
+    const auto made = await(reserve_ticket(market(), id, the_buyer, hold, {{}, deadline()}));
     at.order = made.value().order;
   }
   void restart() {
@@ -44,34 +42,24 @@ struct Shop : ShopCluster {
     start_all();
     run();
   }
-  void start_paying(const std::string& token, Callback<Seen<Order>> done) {
+  Task<Seen<Order>> new_payment(const std::string& token) {
     at.payment = market().ids.new_payment_id(at.order.slot());
-    market().orders.pay(at.order, {at.payment, the_buyer, token}, {market().now() + 500, {}},
-                        std::move(done));
+    return market().orders.pay(at.order, {at.payment, the_buyer, token},
+                               {market().now() + 500, {}});
   }
-  Answered<Seen<Order>> pay(const std::string& token) {
-    return await<Seen<Order>>([&](auto done) { start_paying(token, done); });
-  }
+  Answered<Seen<Order>> pay(const std::string& token) { return await(new_payment(token)); }
   Answered<Seen<Order>> refund(const UserId& by, bool relist = false) {
     const RefundRequest request{new_refund_id(), by, {}, relist};
-    return await<Seen<Order>>(
-        [&](auto done) { payments().refund(at.order, request, deadline(), done); });
+    return await(payments().refund(at.order, request, deadline()));
   }
-  Order::State order() {
-    return *await<Seen<Order>>([&](auto done) { market().orders.get(at.order, deadline(), done); })
-                .value()
-                .state;
-  }
+  Order::State order() { return *await(market().orders.get(at.order, deadline())).value().state; }
   void decide_dispute(Dispute::Status status) {
     entry().disputes = {{"dp_1", status, price}};
     REQUIRE(sync(at, SyncTopic::disputes));
     pass(5'000);
   }
   std::size_t open_books() {
-    return await<std::size_t>([&](auto done) {
-             open_old_books({market(), Principal::the_operator(), 3'000})(done);
-           })
-        .value();
+    return await(open_old_books({market(), Principal::the_operator(), 3'000})).value();
   }
   ModelGateway::Entry& entry() { return gateway.ledger.at(at.payment); }
   MarketGauges& gauges() { return members[0]->node->gauges(); }
@@ -157,8 +145,9 @@ TEST_CASE_FIXTURE(Shop, "queued reads of one payment share a call") {
   const std::size_t before = gateway.calls;
   const auto answered = std::make_shared<int>(0);
   for (int i = 0; i < 100; ++i)
-    payments().sync(at, SyncTopic::payment, deadline(),
-                    [answered](const auto& answer) { *answered += answer ? 1 : 0; });
+    payments().sync(at, SyncTopic::payment, deadline()).start([answered](const auto& answer) {
+      *answered += answer ? 1 : 0;
+    });
   pass(500);
   CHECK(*answered == 100);
   CHECK(gateway.calls - before == 2);
@@ -191,7 +180,7 @@ TEST_CASE("a node that leads no shard can tell that the shop was not restored") 
   const Invocation call{shop.members[leader % 3]->node->market(), {}, 3'000};
   REQUIRE(shop.gateway.mode() != PaymentMode::sandbox);
   REQUIRE(all_nodes_read_release_0_4());
-  CHECK(shop.await<std::monostate>([&](auto done) { require_reconciled(call)(done); }));
+  CHECK(shop.await(require_reconciled(call)));
 }
 
 TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both sales") {
@@ -201,15 +190,12 @@ TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both
   REQUIRE(refund(the_seller, /*relist=*/true));
   place_order(listed);
   REQUIRE(pay("pm_visa"));
-  const auto sales =
-      await<Page<OrderRow>>([&](auto done) { payments().sales_of(the_seller, {}, done); });
+  const auto sales = await(payments().sales_of(the_seller, {}));
   REQUIRE(sales.value().rows.size() == 2);
   CHECK(sales->rows[0].state.amounts().net == price);
   CHECK(sales->rows[1].state.amounts().refunded == price);
   for (Version after = 0; after < 6; ++after) {
-    const auto page = await<std::vector<HistoryEntry<Ticket>>>([&](auto done) {
-      market().tickets.history(listed, {after, 10}, done);
-    });
+    const auto page = await(market().tickets.history(listed, {after, 10}));
     CHECK((page.value().back().state == ticket(listed)));
   }
   CHECK(verify() == "");
@@ -222,23 +208,17 @@ struct ResaleShop : Shop {
     open();
     if (has_payouts) {
       onboard_seller();
-      REQUIRE(await<PayoutAccount>([&](auto done) {
-        payments().record_payout_account(the_buyer, "acct_2", true, deadline(), done);
-      }));
+      REQUIRE(await(payments().record_payout_account(the_buyer, "acct_2", true, deadline())));
     }
     REQUIRE(pay("pm_visa"));
     REQUIRE(offer());
   }
   Answered<Seen<Ticket>> offer() {
     const Ticket::OfferResale command{{the_buyer, at.order}, price, options.payouts};
-    return await<Seen<Ticket>>([&](auto done) {
-      market().tickets.ask(listed, command, {deadline(), {}}, done);
-    });
+    return await(market().tickets.ask(listed, command, {deadline(), {}}));
   }
   Answered<Reservation> reserve() {
-    return await<Reservation>([&](auto done) {
-      reserve_ticket(market(), listed, the_buyer, hour_ms, {{}, deadline()}, done);
-    });
+    return await(reserve_ticket(market(), listed, the_buyer, hour_ms, {{}, deadline()}));
   }
   void stall_refunds() {
     gateway.intercept = [](const Call& call, const auto& execute) -> GatewayReply {
@@ -288,9 +268,8 @@ TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being
     shop.stall_refunds();
     REQUIRE(shop.refund(the_seller));
     const Pass pass{shop.listed, shop.ticket(shop.listed), "", Pass::Status::valid, shop.at.order};
-    const auto offer = shop.await<Ticket::OfferResale>([&](auto done) {
-      resale_offer({shop.market(), the_buyer, 3'000}, pass, price, has_payouts)(done);
-    });
+    const auto offer =
+        shop.await(resale_offer({shop.market(), the_buyer, 3'000}, pass, price, has_payouts));
     CHECK((!offer && is(offer.error(), Rejection::refund_in_progress)));
   }
 }
@@ -304,16 +283,12 @@ struct TransferShop : Shop {
     tell(Ticket::Reissue{{the_buyer, at.order}, {"friend"}, CodeId{listed.bytes()}});
   }
   void tell(const Ticket::Command& command) {
-    REQUIRE(await<Seen<Ticket>>([&](auto done) {
-      market().tickets.ask(listed, command, {deadline(), {}}, done);
-    }));
+    REQUIRE(await(market().tickets.ask(listed, command, {deadline(), {}})));
   }
   MailRequest only_mail_after_opening() {
     older.reset();
     REQUIRE(open_books() == 1);
-    const auto mail = await<Page<MailRow>>([&](auto done) {
-      market().outbox.mail_of(at.order, {10, {}}, done);
-    });
+    const auto mail = await(market().outbox.mail_of(at.order, {10, {}}));
     REQUIRE(mail.value().rows.size() == 1);
     CHECK(mail->rows.front().state.request.to.text == "friend");
     return mail->rows.front().state.request;
@@ -362,7 +337,7 @@ TEST_CASE("of a refund and a resale that start together, exactly one goes ahead"
   in_every_resale_shop([](ResaleShop& shop) {
     shop.stall_refunds();
     const RefundRequest request{shop.new_refund_id(), the_seller, {}};
-    shop.payments().refund(shop.at.order, request, shop.deadline(), [](const auto&) {});
+    shop.payments().refund(shop.at.order, request, shop.deadline()).start([](const auto&) {});
     const bool is_reserved = shop.reserve().has_value();
     shop.pass(1'000);
     CHECK(is_reserved == shop.order().captured_payment()->refunds.empty());
@@ -372,8 +347,8 @@ TEST_CASE("of a refund and a resale that start together, exactly one goes ahead"
 TEST_CASE("a refund that the order refuses leaves the resale on offer") {
   in_every_resale_shop([](ResaleShop& shop) {
     const RefundRequest request{shop.new_refund_id(), the_seller, {shop.listed, TicketId{}}};
-    const auto refunded = shop.await<Seen<Order>>(
-        [&](auto done) { shop.payments().refund(shop.at.order, request, shop.deadline(), done); });
+    const auto refunded =
+        shop.await(shop.payments().refund(shop.at.order, request, shop.deadline()));
     CHECK(fails_with(refunded, Rejection::ticket_not_in_order));
     CHECK(shop.reserve());
   });
@@ -452,7 +427,7 @@ TEST_CASE("buyers who paid in time are served in order, long after their deadlin
   std::vector<PaymentId> started;
   for (int i = 0; i < 40; ++i) {
     if (i > 0) shop.place_order(shop.list_ticket(price));
-    shop.start_paying(token, [](const auto&) {});
+    shop.new_payment(token).start([](const auto&) {});
     started.push_back(shop.at.payment);
     shop.pass(1, 1);
   }

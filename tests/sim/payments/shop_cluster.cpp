@@ -132,24 +132,20 @@ Market& ShopCluster::market() {
 }
 
 TicketId ShopCluster::list_ticket(Money price) {
-  const auto offered = await<Offered>([&](auto done) {
-    offer_ticket(market(), {the_seller, "Concert", price}, {{}, deadline()}, done);
-  });
+  const auto offered =
+      await(offer_ticket(market(), {the_seller, "Concert", price}, {{}, deadline()}));
   return offered.value().id;
 }
 
 Ticket::State ShopCluster::ticket(TicketId id) {
-  return *await<Seen<Ticket>>([&](auto done) { market().tickets.get(id, deadline(), done); })
-              .value()
-              .state;
+  return *await(market().tickets.get(id, deadline())).value().state;
 }
 
 std::vector<OrderRow> ShopCluster::orders() {
   std::vector<OrderRow> all;
   PageRequest request;
   do {
-    const auto page =
-        await<Page<OrderRow>>([&](auto done) { payments().all_orders(request, done); }).value();
+    const auto page = await(payments().all_orders(request)).value();
     all.insert(all.end(), page.rows.begin(), page.rows.end());
     request.after = page.next;
   } while (request.after);
@@ -157,14 +153,13 @@ std::vector<OrderRow> ShopCluster::orders() {
 }
 
 void ShopCluster::onboard_seller(bool ready) {
-  const auto account = await<PayoutAccount>([&](auto done) {
-    payments().record_payout_account(the_seller, "acct_1", ready, deadline(), done);
-  });
+  const auto account =
+      await(payments().record_payout_account(the_seller, "acct_1", ready, deadline()));
   INVARIANT(account.has_value());
 }
 
 Answered<Seen<Order>> ShopCluster::sync(PaymentLocation payment, SyncTopic topic) {
-  return await<Seen<Order>>([&](auto done) { payments().sync(payment, topic, deadline(), done); });
+  return await(payments().sync(payment, topic, deadline()));
 }
 
 std::string ShopCluster::verify() {

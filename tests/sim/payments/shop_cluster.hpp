@@ -3,8 +3,10 @@
 
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "actors/market/core/task.hpp"
 #include "tests/sim/cluster_parts.hpp"
 #include "tests/sim/payments/model_gateway.hpp"
 
@@ -44,6 +46,10 @@ class ShopCluster {
     run();
     for (int tick = 0; tick < 1'000 && !*answer; ++tick) pass(tick_ms);
     return answer->value();
+  }
+  template <class T>
+  Answered<T> await(Task<T> task) {
+    return await<T>([&](Callback<T> done) { std::move(task).start(std::move(done)); });
   }
   [[nodiscard]] TicketId list_ticket(Money price);
   [[nodiscard]] Ticket::State ticket(TicketId id);

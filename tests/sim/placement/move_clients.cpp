@@ -45,17 +45,19 @@ void MoveClients::create(Market& market, std::size_t seller) {
     acknowledged_[seller].push_back(made.id);
   };
   offer_ticket(market, {seller_id(seller), "Concert", Money{2'000}},
-               {{}, market.now() + move_client_patience_ms}, expect<Offered>("a creation", note));
+               {{}, market.now() + move_client_patience_ms})
+      .start(expect<Offered>("a creation", note));
 }
 
 void MoveClients::read(Market& market, TicketId id) {
   using History = std::vector<HistoryEntry<Ticket>>;
-  market.tickets.get(id, market.now() + move_client_patience_ms,
-                     expect<Seen<Ticket>>("a read", [](const Seen<Ticket>&) {}));
-  market.tickets.history(id, {0, 10}, expect<History>("a history", [this](const History& history) {
-                           if (history.size() != 1)
-                             findings_.report("reads", "a history is not the ticket's one event");
-                         }));
+  market.tickets.get(id, market.now() + move_client_patience_ms)
+      .start(expect<Seen<Ticket>>("a read", [](const Seen<Ticket>&) {}));
+  market.tickets.history(id, {0, 10})
+      .start(expect<History>("a history", [this](const History& history) {
+        if (history.size() != 1)
+          findings_.report("reads", "a history is not the ticket's one event");
+      }));
 }
 
 void MoveClients::list(Market& market, std::size_t seller) {
@@ -64,8 +66,8 @@ void MoveClients::list(Market& market, std::size_t seller) {
       if (std::ranges::count(page.rows, id, &TicketRow::id) != 1)
         findings_.report("reads", "an acknowledged ticket is not listed exactly once");
   };
-  market.tickets.tickets_of(seller_id(seller), {1'000, {}},
-                            expect<Page<TicketRow>>("a list", check));
+  market.tickets.tickets_of(seller_id(seller), {1'000, {}})
+      .start(expect<Page<TicketRow>>("a list", check));
 }
 
 }  // namespace usher::sim

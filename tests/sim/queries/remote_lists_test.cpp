@@ -62,52 +62,43 @@ struct QueriedShop : ShopCluster {
     for (std::size_t i = 0; i < ticket_count; ++i) {
       const Ticket::Listing listing{the_seller, i % 3 == 0 ? "Opera" : "Concert",
                                     Money{1'000 + static_cast<std::int64_t>(i % 5)}};
-      tickets.push_back(await<Offered>([&](auto done) {
-                          offer_ticket(entry(), listing, {{}, deadline()}, done);
-                        })
-                            .value()
-                            .id);
+      tickets.push_back(await(offer_ticket(entry(), listing, {{}, deadline()})).value().id);
     }
   }
 
   // Four sales, four unsettled payments, eight tokens and eight subscriptions.
   void trade() {
     for (std::uint8_t i = 0; i < 8; ++i) {
-      const auto made = await<Reservation>([&](auto done) {
-        reserve_ticket(entry(), tickets[i], the_buyer, 3'600'000, {{}, deadline()}, done);
-      });
+      const auto made =
+          await(reserve_ticket(entry(), tickets[i], the_buyer, 3'600'000, {{}, deadline()}));
       last = {made.value().order, entry().ids.new_payment_id(tickets[i].slot())};
       const bool settles = i % 2 == 1;
-      entry().orders.pay(last.order, {last.payment, the_buyer, settles ? "pm_visa" : "tok_visa"},
-                         {deadline(), {}}, [](const auto&) {});
+      const Order::StartPayment payment{last.payment, the_buyer, settles ? "pm_visa" : "tok_visa"};
+      entry().orders.pay(last.order, payment, {deadline(), {}}).start([](const auto&) {});
       TokenId token;
       token.bytes.fill(static_cast<std::uint8_t>(i * 31));
       const ServiceToken::Issue issue{{"mailer", {Scope::events}, {">"}, deadline() + 3'600'000}};
-      REQUIRE(await<Seen<ServiceToken>>([&](auto done) {
-        services().ask(token, issue, {deadline(), {}}, done);
-      }));
+      REQUIRE(await(services().ask(token, issue, {deadline(), {}})));
       Subscription::Put create;
       create.definition.subjects = {">"};
       const SubscriptionId id{"mailer", "s" + std::to_string(i)};
-      REQUIRE(await<Seen<Subscription>>([&](auto done) {
-        services().ask(id, create, {deadline(), {}}, done);
-      }));
+      REQUIRE(await(services().ask(id, create, {deadline(), {}})));
     }
     pass(1'000);
   }
 
   template <class T>
-  std::string one(const std::function<void(Callback<T>)>& read) {
-    const auto answer = await<T>(read);
+  std::string one(Task<T> read) {
+    const auto answer = await(std::move(read));
     return answer ? shown(*answer) : shown(answer.error());
   }
 
   template <class R>
-  std::string pages(const std::function<void(PageRequest, Callback<Page<R>>)>& read) {
+  std::string pages(const std::function<Task<Page<R>>(PageRequest)>& read) {
     std::string text;
     PageRequest request{page_rows, {}};
     do {
-      const auto page = await<Page<R>>([&](auto done) { read(request, done); });
+      const auto page = await(read(request));
       if (!page) return text + shown(page.error());
       for (const R& row : page->rows) text += shown(row) + " ";
       request.after = page->next;
@@ -117,15 +108,13 @@ struct QueriedShop : ShopCluster {
   }
 
   std::string for_sale(TicketSort sort = TicketSort::oldest, const std::string& text = {}) {
-    return pages<TicketRow>([&](auto page, auto done) {
-      entry().tickets.tickets_for_sale({sort, text, page}, done);
+    return pages<TicketRow>([&](auto page) {
+      return entry().tickets.tickets_for_sale({sort, text, page});
     });
   }
   template <class A>
   std::string history(typename A::Key id) {
-    return one<std::vector<HistoryEntry<A>>>([&](auto done) {
-      service_for(entry(), id).history(id, {0, page_rows}, done);
-    });
+    return one(service_for(entry(), id).history(id, {0, page_rows}));
   }
 
   Answers lists() {
@@ -145,11 +134,9 @@ struct QueriedShop : ShopCluster {
     all["sales"] = pages<OrderRow>(std::bind_front(&PaymentService::sales_of, &money, the_seller));
     all["all orders"] = pages<OrderRow>(std::bind_front(&PaymentService::all_orders, &money));
     all["tokens"] = pages<TokenRow>(std::bind_front(&SubscriptionDoor::tokens, &services()));
-    all["subscriptions"] =
-        one<std::vector<SubscriptionRow>>([&](auto done) { services().subscriptions({}, done); });
-    all["log ends"] = one<Places>([&](auto done) { services().end_of_log(done); });
-    all["payment"] = one<PaymentLocation>(
-        [&](auto done) { money.locate(last.payment.hex(), deadline(), done); });
+    all["subscriptions"] = one(services().subscriptions({}));
+    all["log ends"] = one(services().end_of_log());
+    all["payment"] = one(money.locate(last.payment.hex(), deadline()));
     return all;
   }
   Answers everything() {
@@ -166,9 +153,7 @@ struct QueriedShop : ShopCluster {
     }
   }
   void offer_one() {
-    REQUIRE(await<Offered>([&](auto done) {
-      offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
-    }));
+    REQUIRE(await(offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()})));
   }
   LogTail& tail() { return members[0]->node->tail(); }
   // The whole log, page by page.
@@ -250,9 +235,7 @@ TEST_CASE_FIXTURE(QueriedShop, "a silent replica times out, and a lagging one ca
   open();
   isolate(*members[2]);
   pass(3'000);
-  REQUIRE(await<Offered>([&](auto done) {
-    offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
-  }));
+  REQUIRE(await(offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()})));
   const std::string local = for_sale();
   place(on_the_others);
   for (int rotation = 0; rotation < 2; ++rotation) CHECK(for_sale() == local);
@@ -337,10 +320,11 @@ TEST_CASE_FIXTURE(QueriedShop, "equal public lists share the execution after the
   place(ReplicaMap(6, n2));
   const std::uint64_t before = sent();
   std::size_t rows = 0;
-  for (std::size_t client = 0; client < 20; ++client)
-    entry().tickets.tickets_for_sale(
-        {TicketSort::oldest, {}, {1 + client % 2, {}, std::to_string(client)}},
+  for (std::size_t client = 0; client < 20; ++client) {
+    const TicketSearch search{TicketSort::oldest, {}, {1 + client % 2, {}, std::to_string(client)}};
+    entry().tickets.tickets_for_sale(search).start(
         [&](const auto& page) { rows += page.value().rows.size(); });
+  }
   pass(1'000);
   CHECK(rows == 30);
   CHECK(sent() == before + 4);

@@ -13,9 +13,9 @@ constexpr std::size_t person_count = 14;
 
 Story sign_up(Shop& shop, const Person& person) {
   const Account::SignUp wanted{person.id, person.email.text, "hash"};
-  co_await shop.client.call(person.id, open_account, person.email, wanted);
+  co_await attempt(shop.client.call(person.id, open_account, person.email, wanted));
   const std::string account = account_of(person.id);
-  co_await shop.client.call(person.id, request::onboard, account);
+  co_await attempt(shop.client.call(person.id, request::onboard, account));
   co_return Done{};
 }
 
@@ -25,10 +25,8 @@ Task<Seen<Account>> set_blocked(Shop& shop, const Person& person, Account::Chang
 }
 
 Task<Seen<Account>> move_account(Invocation call, Email address) {
-  const auto account =
-      co_await task_of(call.market.accounts, &AccountService::account_of, call.user());
-  if (!account) co_return tl::unexpected{account.error()};
-  co_return co_await change_address(call, *account, address, address.text);
+  const auto account = co_await call.market.accounts.account_of(call.user());
+  co_return co_await change_address(call, account, address, address.text);
 }
 
 }  // namespace
@@ -47,17 +45,16 @@ Story change_an_address(Shop& shop) {
   const std::size_t first = shop.dice.below(person_count / 2) * 2;
   const Email address{"pair" + std::to_string(first) + "@example.com"};
   const auto try_as = [](Shop& in, UserId user, Email wanted) -> Story {
-    co_await in.client.call(user, move_account, wanted);
+    co_await attempt(in.client.call(user, move_account, wanted));
     co_return Done{};
   };
-  Story race = shop.client.both(try_as(shop, shop.people[first].id, address),
-                                try_as(shop, shop.people[first + 1].id, address));
-  co_await race;
+  co_await shop.client.both(try_as(shop, shop.people[first].id, address),
+                            try_as(shop, shop.people[first + 1].id, address));
   for (std::size_t i = first; i < first + 2; ++i) {
     const Person& person = shop.people[i];
-    const auto old = co_await shop.client.call(person.id, find_account, person.email);
+    const auto old = co_await attempt(shop.client.call(person.id, find_account, person.email));
     if (old) continue;
-    const auto found = co_await shop.client.call(person.id, find_account, address);
+    const auto found = co_await attempt(shop.client.call(person.id, find_account, address));
     shop.expect(!person.is_active || (found && found->state.user == person.id), "accounts",
                 person.email.text + " is found under neither address");
     shop.count("address changed");
@@ -69,10 +66,10 @@ Story block_somebody(Shop& shop) {
   Person& person =
       shop.dice.one_in(2) ? shop.people[shop.dice.below(seller_count)] : shop.any_person();
   if (!std::exchange(person.is_active, false)) co_return Done{};
-  co_await set_blocked(shop, person, Account::Change::block);
+  co_await attempt(set_blocked(shop, person, Account::Change::block));
   person.blocks.emplace_back(shop.now(), std::numeric_limits<TimeMs>::max());
   shop.count("blocked");
-  co_await shop.client.call(the_operator, stop_activity, person.id);
+  co_await attempt(shop.client.call(the_operator, stop_activity, person.id));
   co_await shop.client.sleep(shop.dice.between(1'000, 6'000));
   if (shop.is_open) co_await unblock(shop, person);
   co_return Done{};
@@ -81,8 +78,8 @@ Story block_somebody(Shop& shop) {
 Story unblock(Shop& shop, Person& person) {
   if (person.blocks.empty() || person.blocks.back().second <= shop.now()) co_return Done{};
   person.blocks.back().second = shop.now();
-  co_await set_blocked(shop, person, Account::Change::unblock);
-  co_await shop.client.call(the_operator, resume_listings, person.id);
+  co_await attempt(set_blocked(shop, person, Account::Change::unblock));
+  co_await attempt(shop.client.call(the_operator, resume_listings, person.id));
   person.is_active = true;
   co_return Done{};
 }
@@ -91,9 +88,11 @@ Story unblock(Shop& shop, Person& person) {
 Story close_an_account(Shop& shop) {
   Person& person = shop.any_person();
   if (!std::exchange(person.is_active, false)) co_return Done{};
-  const auto account = co_await shop.client.call(person.id, request::find_account, person.id);
-  co_await shop.client.call(person.id, close_account, account.value(), Client::step_ms);
-  const auto after = co_await shop.client.call(person.id, request::find_account, person.id);
+  const auto account =
+      co_await attempt(shop.client.call(person.id, request::find_account, person.id));
+  co_await attempt(shop.client.call(person.id, close_account, account.value(), Client::step_ms));
+  const auto after =
+      co_await attempt(shop.client.call(person.id, request::find_account, person.id));
   person.is_active = !after.value().state.closed;
   if (person.is_active) co_return Done{};
   shop.count("account closed");

@@ -15,7 +15,7 @@ Story message_holders(Shop& shop) {
   const ShowMessage message{shop.new_id<MessageId>(), "Parking", "The car park is closed."};
   const Show::Command announce = Show::Announce{show.seller, message};
   const auto answer =
-      co_await shop.client.call(show.seller, request::change_show, show.id, announce);
+      co_await attempt(shop.client.call(show.seller, request::change_show, show.id, announce));
   if (!answer) co_return Done{};
   const auto& all = answer->state->messages.value();
   const auto at = std::ranges::find(all, message.id, &ShowMessage::id);
@@ -54,7 +54,8 @@ Story search_for_sales(Shop& shop) {
     for (const auto& [id, sale] : shop.books.sales)
       if (sale.is_at_counter && sale.is_paid && sale.show == &show) sold.insert(id);
     std::set<OrderId> found;
-    const auto rows = co_await shop.client.call(show.seller, search_orders, show.seller, name, any);
+    const auto rows =
+        co_await attempt(shop.client.call(show.seller, search_orders, show.seller, name, any));
     for (const OrderRow& row : rows.value()) found.insert(row.id);
     shop.expect(found == sold, "search", "a name does not find exactly the seller's cash sales");
   }

@@ -7,20 +7,20 @@ namespace usher::sim::shop {
 namespace {
 
 Story mark_sent(Shop& shop, MailId id) {
-  co_await shop.client.call(the_operator, request::mark_sent, id);
+  co_await attempt(shop.client.call(the_operator, request::mark_sent, id));
   co_return Done{};
 }
 
 // A run that fails is not repeated at once, because the next one follows soon.
 Task<Done> try_to_settle(Invocation call) {
-  co_await settle_with_all(call);
+  co_await attempt(settle_with_all(call));
   co_return Done{};
 }
 
 }  // namespace
 
 Story send_mail(Shop& shop) {
-  const auto due = co_await shop.client.call(the_operator, request::next_mails);
+  const auto due = co_await attempt(shop.client.call(the_operator, request::next_mails));
   for (const MailRow& row : due.value().rows) {
     const MailRequest& mail = row.state.request;
     if (!shop.sent_mails.emplace(row.id, mail).second) continue;
@@ -39,7 +39,8 @@ Story deliver_webhook(Shop& shop) {
   std::swap(webhooks[shop.dice.below(webhooks.size())], webhooks.back());
   const Bank::Webhook webhook = webhooks.back();
   if (!shop.dice.one_in(4)) webhooks.pop_back();
-  co_await shop.client.call(the_operator, request::webhook, webhook.reference, webhook.topic);
+  co_await attempt(
+      shop.client.call(the_operator, request::webhook, webhook.reference, webhook.topic));
   co_return Done{};
 }
 
@@ -50,7 +51,7 @@ Story instruct_about_show(Shop& shop) {
   const auto instruction =
       show.is_cancelled ? Order::Instruction::pay : Order::Instruction::release;
   (show.is_cancelled ? show.is_advanced : show.is_released) = true;
-  co_await shop.client.call(the_operator, instruct_show, show.id, instruction);
+  co_await attempt(shop.client.call(the_operator, instruct_show, show.id, instruction));
   shop.count("show instructed");
   co_return Done{};
 }

@@ -13,8 +13,7 @@ namespace {
 
 Task<Page<CounterMovement>> cash_movements(Invocation call) {
   const SellerPeriod always{call.user(), 0, std::numeric_limits<TimeMs>::max()};
-  return task_of(call.market.audience, &AudienceService::movements_in, always,
-                 PageRequest{1'000, {}});
+  return call.market.audience.movements_in(always, PageRequest{1'000, {}});
 }
 
 Story pay_back(Shop& shop, Sale& sale, std::vector<TicketId> tickets, bool& is_granted) {
@@ -39,7 +38,8 @@ Story sell_at_box_office(Shop& shop) {
   counter.contact.name = "Visitor";
   counter.contact.email = "visitor@example.com";
   const OnceKey key = shop.new_key();
-  const auto sold = co_await shop.client.call(show.seller, request::sell, wanted, counter, key);
+  const auto sold =
+      co_await attempt(shop.client.call(show.seller, request::sell, wanted, counter, key));
   show.are_prices_in_use = false;
   if (!sold) co_return Done{};
   const Order::State& order = *std::get<Seen<Order>>(sold->order).state;
@@ -70,8 +70,9 @@ Story move_seat(Shop& shop, Sale& sale) {
   if (has_had(sale, to)) co_return Done{};
   const bool was_closed = shop.closed_accounts.contains(line.seat->holder);
   const std::vector<WantedMove> moves(1, WantedMove{from, to});
-  const auto moved = co_await shop.client.call(sale.show->seller, move_buyer, sale.id, moves);
-  const auto order = co_await shop.client.call(the_operator, request::read_order, sale.id);
+  const auto moved =
+      co_await attempt(shop.client.call(sale.show->seller, move_buyer, sale.id, moves));
+  const auto order = co_await attempt(shop.client.call(the_operator, request::read_order, sale.id));
   const auto items = order.value().state->items();
   const bool has_moved = std::ranges::count(items, to, &LineItem::ticket) > 0;
   const std::string& story = shop.notes[sale.first().id];
@@ -83,7 +84,7 @@ Story move_seat(Shop& shop, Sale& sale) {
   const Ticket::Command check_in =
       Ticket::CheckIn{{sale.payee}, seat.codes.back(), {shop.new_id<ScanId>()}};
   const auto scanned =
-      co_await shop.client.call(sale.payee, request::change_ticket, from, check_in);
+      co_await attempt(shop.client.call(sale.payee, request::change_ticket, from, check_in));
   shop.expect(!scanned, "door", "the ticket for the former seat admitted" + story);
   line.moved_between.insert(from);
   line.moved_between.insert(to);
@@ -101,7 +102,7 @@ Story compare_cash_report(Shop& shop) {
       if (sale.is_at_counter && sale.is_paid && sale.show == &show)
         in_till += sale.total() - sale.paid_back_at_counter();
     Cents reported = 0;
-    const auto page = co_await shop.client.call(show.seller, cash_movements);
+    const auto page = co_await attempt(shop.client.call(show.seller, cash_movements));
     for (const CounterMovement& each : page.value().rows)
       reported += each.is_refund ? -each.amount.minor : each.amount.minor;
     shop.expect(
@@ -114,7 +115,8 @@ Story compare_cash_report(Shop& shop) {
 // A buyer whose move is lost has an earlier seat again.
 Story look_up_moved_seats(Shop& shop) {
   for (Sale* sale : shop.first_sales) {
-    const auto order = co_await shop.client.call(the_operator, request::read_order, sale->id);
+    const auto order =
+        co_await attempt(shop.client.call(the_operator, request::read_order, sale->id));
     if (!order) continue;
     const auto items = order->state->items();
     for (std::size_t i = 0; i < items.size(); ++i) {

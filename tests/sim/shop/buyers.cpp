@@ -43,7 +43,7 @@ Story meet_challenge(Shop& shop, Sale& sale, PaymentId payment) {
   if (choice == 2) co_return co_await cancel(shop, sale);
   const std::string reference = payment.hex();
   if (shop.dice.one_in(2))
-    co_await shop.client.call(sale.buyer, request::webhook, reference, SyncTopic::payment);
+    co_await attempt(shop.client.call(sale.buyer, request::webhook, reference, SyncTopic::payment));
   co_return Done{};
 }
 
@@ -103,32 +103,32 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, cons
 }
 
 Story pay(Shop& shop, Sale& sale) {
-  const PaymentAttempt attempt = any_attempt(shop, sale);
-  auto paid = co_await shop.client.call(sale.buyer, pay_order, attempt);
+  const PaymentAttempt wanted = any_attempt(shop, sale);
+  auto paid = co_await attempt(shop.client.call(sale.buyer, pay_order, wanted));
   if (paid && paid->state->challenged_payment())
-    co_await meet_challenge(shop, sale, attempt.payment);
+    co_await meet_challenge(shop, sale, wanted.payment);
   while (paid && paid->state->status != Order::Status::complete) {
     co_await shop.client.sleep(400);
-    paid = co_await shop.client.call(sale.buyer, pay_order, attempt);
+    paid = co_await attempt(shop.client.call(sale.buyer, pay_order, wanted));
   }
   if (!paid) co_return Done{};
-  const bool is_charged = shop.bank.captured_at.contains(attempt.payment);
-  const Cents charged = is_charged ? shop.bank.ledger.at(attempt.payment).intent.amount.minor : 0;
+  const bool is_charged = shop.bank.captured_at.contains(wanted.payment);
+  const Cents charged = is_charged ? shop.bank.ledger.at(wanted.payment).intent.amount.minor : 0;
   shop.expect(charged == sale.total(), "charges",
               "order " + sale.id.hex() + " is complete, and was charged " +
                   std::to_string(charged) + " instead of " + std::to_string(sale.total()));
-  complete(shop, sale, is_charged ? std::optional{attempt.payment} : std::nullopt);
+  complete(shop, sale, is_charged ? std::optional{wanted.payment} : std::nullopt);
   co_return Done{};
 }
 
 Story cancel(Shop& shop, Sale& sale) {
   const Order::Command command = Order::Cancel{sale.buyer};
-  co_await shop.client.call(sale.buyer, request::change_order, sale.id, command);
+  co_await attempt(shop.client.call(sale.buyer, request::change_order, sale.id, command));
   co_return Done{};
 }
 
 Story check_out(Shop& shop, OrderId id, std::string code) {
-  const auto placed = co_await shop.client.call(the_operator, request::read_order, id);
+  const auto placed = co_await attempt(shop.client.call(the_operator, request::read_order, id));
   shop.expect(placed.has_value(), "orders", "the acknowledged order " + id.hex() + " is lost");
   if (!placed) co_return Done{};
   const Order::State& order = *placed->state;
@@ -149,12 +149,12 @@ Story go_shopping(Shop& shop) {
   const OrderRequest wanted = any_wish(shop);
   const OnceKey key = shop.new_key();
   const auto placed =
-      co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);
+      co_await attempt(shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key));
   if (!placed) co_return Done{};
   co_await check_out(shop, placed->id, wanted.code);
   if (!shop.dice.one_in(8)) co_return Done{};
   const auto again =
-      co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);
+      co_await attempt(shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key));
   shop.expect(again && again->id == placed->id, "orders",
               "a repeat did not find order " + placed->id.hex());
   co_return Done{};
@@ -169,10 +169,10 @@ Story use_waiting_list(Shop& shop) {
   const Allocator::Command leave = Allocator::LeaveList{buyer.id};
   const std::string no_token;
   if (shop.dice.one_in(5))
-    co_await shop.client.call(buyer.id, request::allocate, show.id, leave);
+    co_await attempt(shop.client.call(buyer.id, request::allocate, show.id, leave));
   else
-    co_await shop.client.call(buyer.id, join_waiting_list, show.id, wish.category, wish.quantity,
-                              no_token);
+    co_await attempt(shop.client.call(buyer.id, join_waiting_list, show.id, wish.category,
+                                      wish.quantity, no_token));
   co_return Done{};
 }
 

@@ -59,24 +59,26 @@ void Client::run_what_is_due() {
 }
 
 Story Client::sleep(DurationMs ms) {
-  return Story{[this, ms](const Callback<Done>& done) { schedule(ms, [done] { done(Done{}); }); }};
+  return from_callback<Done>(
+      [this, ms](const Callback<Done>& done) { schedule(ms, [done] { done(Done{}); }); });
 }
 
 Story Client::both(Story one, Story other) {
-  return Story{[one, other](const Callback<Done>& done) mutable {
-    const auto join = [done, left = std::make_shared<int>(2)](const Answered<Done>& ended) {
-      INVARIANT(ended.has_value());
-      if (--*left == 0) done(Done{});
-    };
-    one(join);
-    other(join);
-  }};
+  return from_callback<Done>(
+      [one = std::move(one), other = std::move(other)](const Callback<Done>& done) mutable {
+        const auto join = [done, left = std::make_shared<int>(2)](const Answered<Done>& ended) {
+          INVARIANT(ended.has_value());
+          if (--*left == 0) done(Done{});
+        };
+        std::move(one).start(join);
+        std::move(other).start(join);
+      });
 }
 
 // A story fails only if it throws.
 void Client::start(Story story) {
   ++stories_;
-  story([this](const Answered<Done>& ended) {
+  std::move(story).start([this](const Answered<Done>& ended) {
     INVARIANT(ended.has_value());
     --stories_;
   });

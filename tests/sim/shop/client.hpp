@@ -32,14 +32,14 @@ class Client {
   template <class T, class... Parameters, class... Arguments>
   Task<T> call(Principal caller, Task<T> (*use_case)(Invocation, Parameters...),
                Arguments... arguments) {
-    return Task<T>{[=, this](const Callback<T>& done) {
+    return from_callback<T>([=, this](const Callback<T>& done) {
       const auto send = [=](const Invocation& invocation, const std::shared_ptr<Attempt>& attempt) {
-        use_case(invocation, arguments...)([attempt, done](const Answered<T>& answer) {
+        use_case(invocation, arguments...).start([attempt, done](const Answered<T>& answer) {
           attempt->answer(answer ? nullptr : &answer.error(), [done, answer] { done(answer); });
         });
       };
       attempt_in(0, std::make_shared<Request>(Request{caller, send}));
-    }};
+    });
   }
 
   Story sleep(DurationMs ms);

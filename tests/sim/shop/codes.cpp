@@ -8,13 +8,11 @@ namespace {
 
 Task<Seen<Voucher>> create_code(Invocation call, std::string text, Voucher::Terms terms) {
   const Voucher::Command create = Voucher::Create{call.user(), text, std::move(terms)};
-  return task_of(call.market.vouchers, &VoucherService::ask, voucher_named(call.user(), text),
-                 create, call.ask_options());
+  return call.market.vouchers.ask(voucher_named(call.user(), text), create, call.ask_options());
 }
 
 Task<Seen<Voucher>> read_code(Invocation call, std::string text) {
-  return task_of(call.market.vouchers, &VoucherService::get, voucher_named(call.user(), text),
-                 call.deadline());
+  return call.market.vouchers.get(voucher_named(call.user(), text), call.deadline());
 }
 
 }  // namespace
@@ -27,10 +25,10 @@ Story make_codes(Shop& shop) {
   members.categories.emplace_back("Adult");
   members.categories.emplace_back("Member");
   members.uses_max = members_code_uses;
-  co_await shop.client.call(seller, create_code, members_code, members);
+  co_await attempt(shop.client.call(seller, create_code, members_code, members));
   Voucher::Terms open;
   open.discount.amount = {700};
-  co_await shop.client.call(seller, create_code, open_code, open);
+  co_await attempt(shop.client.call(seller, create_code, open_code, open));
   co_return Done{};
 }
 
@@ -40,7 +38,7 @@ Story compare_code_uses(Shop& shop) {
       static_cast<std::uint64_t>(std::ranges::count_if(shop.books.sales, [](const auto& each) {
         return each.second.is_paid && each.second.code == members_code;
       }));
-  const auto code = co_await shop.client.call(shop.people[0].id, read_code, members_code);
+  const auto code = co_await attempt(shop.client.call(shop.people[0].id, read_code, members_code));
   const std::uint64_t taken = code ? code->state->used + code->state->reserved() : 0;
   shop.expect(paid <= members_code_uses && taken == paid, "codes",
               std::to_string(paid) + " paid orders have taken " + std::to_string(taken) + " uses");

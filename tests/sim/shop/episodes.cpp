@@ -77,8 +77,7 @@ Story play(Shop& shop, Sale& sale, Episode episode) {
   Sale& first = sale.first();
   first.is_busy = true;
   const std::set<UserId> closed_before = shop.closed_accounts;
-  const auto played = co_await episode(shop, sale);
-  if (!played) co_return played;
+  co_await episode(shop, sale);
   for (const Line& line : first.lines)
     if (std::exchange(line.seat->has_come_back, false))
       line.seat->is_stranded = closed_before.contains(line.seat->holder);

@@ -23,7 +23,8 @@ Story shop_as_guest(Shop& shop) {
       {.name = name, .email = name + "@example.com"}, {"de", {"network"}}, {name}};
   const UserId visitor{std::string{visitor_prefix} + shop.new_id<OrderId>().hex()};
   const OnceKey key = shop.new_key();
-  const auto placed = co_await shop.client.call(visitor, order_as_guest, wanted, guest, key);
+  const auto placed =
+      co_await attempt(shop.client.call(visitor, order_as_guest, wanted, guest, key));
   if (!placed) co_return Done{};
   shop.count("ordered by a guest");
   co_return co_await check_out(shop, placed->id, wanted.code);
@@ -33,7 +34,8 @@ Story shop_as_guest(Shop& shop) {
 Story add_to_account(Shop& shop, Sale& sale) {
   const Person& person = shop.any_person();
   if (!person.is_active) co_return Done{};
-  const auto claimed = co_await shop.client.call(person.id, claim_order, sale.id, TimeMs{0});
+  const auto claimed =
+      co_await attempt(shop.client.call(person.id, claim_order, sale.id, TimeMs{0}));
   shop.expect(claimed.has_value(), "orders", "order " + sale.id.hex() + " did not join an account");
   for (Line& line : sale.lines)
     if (line.seat->holder == sale.buyer) line.seat->holder = person.id;

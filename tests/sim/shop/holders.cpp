@@ -11,15 +11,15 @@ bool can_act(Shop& shop, const UserId& holder) {
 }
 
 Story take_gift(Shop& shop, UserId to, GiftId gift) {
-  co_await shop.client.call(to, accept_gift, gift);
+  co_await attempt(shop.client.call(to, accept_gift, gift));
   co_return Done{};
 }
 
 Story withdraw_gift(Shop& shop, const Seat& seat, DurationMs after_ms, bool& is_withdrawn) {
   co_await shop.client.sleep(after_ms);
   const Ticket::Command withdraw = Ticket::OfferGift{{seat.holder}, std::nullopt};
-  const auto kept =
-      co_await shop.client.call(seat.holder, request::change_ticket, seat.ticket, withdraw);
+  const auto kept = co_await attempt(
+      shop.client.call(seat.holder, request::change_ticket, seat.ticket, withdraw));
   is_withdrawn = kept.has_value();
   co_return Done{};
 }
@@ -33,7 +33,8 @@ Story give(Shop& shop, Seat& seat) {
   const Ticket::Command reissue = Ticket::Reissue{{from, sale.id}, to, code};
   // A dead seat's ticket may be this person's again, by another order.
   if (!JudgesBooks::admits(seat)) co_return Done{};
-  const auto given = co_await shop.client.call(from, request::change_ticket, seat.ticket, reissue);
+  const auto given =
+      co_await attempt(shop.client.call(from, request::change_ticket, seat.ticket, reissue));
   if (!given) co_return Done{};
   seat.holder = to;
   seat.codes.push_back(code);
@@ -60,7 +61,7 @@ Story take_scan_back(Shop& shop, const Seat& seat) {
   const UserId seller = seat.chain.front()->payee;
   const Ticket::UndoCheckIn undo{{seller}};
   const std::optional<Version> any_version;
-  co_await shop.client.call(seller, undo_admission, seat.ticket, undo, any_version);
+  co_await attempt(shop.client.call(seller, undo_admission, seat.ticket, undo, any_version));
   co_return Done{};
 }
 
@@ -70,8 +71,10 @@ Story scan(Shop& shop, Seat& seat, CodeId code) {
   const bool is_valid = code == seat.codes.back() && JudgesBooks::admits(seat);
   const auto id = shop.new_id<ScanId>();
   const Ticket::Command check_in = Ticket::CheckIn{{seller}, code, {id}};
-  auto ticket = co_await shop.client.call(seller, request::change_ticket, seat.ticket, check_in);
-  if (!ticket) ticket = co_await shop.client.call(seller, request::read_ticket, seat.ticket);
+  auto ticket =
+      co_await attempt(shop.client.call(seller, request::change_ticket, seat.ticket, check_in));
+  if (!ticket)
+    ticket = co_await attempt(shop.client.call(seller, request::read_ticket, seat.ticket));
   const auto& admission = ticket.value().state->admission;
   if (!admission || admission->id != id) co_return Done{};
   Sale& sale = *seat.chain.back();
@@ -90,8 +93,7 @@ Story come_to_the_door(Shop& shop, Sale& sale) {
   if (seat.is_used) co_return co_await undo_scan(shop, seat);
   const CodeId one = shop.dice.any_of(seat.codes);
   const CodeId other = shop.dice.any_of(seat.codes);
-  Story race = shop.client.both(scan(shop, seat, one), scan(shop, seat, other));
-  co_return co_await race;
+  co_return co_await shop.client.both(scan(shop, seat, one), scan(shop, seat, other));
 }
 
 // Sometimes the old code is scanned at the same time. Only one of the two can succeed.
@@ -100,7 +102,7 @@ Story transfer_ticket(Shop& shop, Sale& sale) {
   const CodeId code = seat.codes.back();
   Story race = shop.client.both(
       give(shop, seat), shop.dice.one_in(3) ? scan(shop, seat, code) : shop.client.sleep(0));
-  co_await race;
+  co_await std::move(race);
   shop.expect(!seat.is_used || code == seat.codes.back(), "door",
               "a used ticket changed hands" + shop.notes[sale.first().id]);
   co_return Done{};
@@ -116,13 +118,14 @@ Story give_by_link(Shop& shop, Sale& sale) {
   const auto gift = shop.new_id<GiftId>();
   const std::vector<TicketId> tickets(1, seat.ticket);
   const std::string email = "friend@example.com";
-  const auto offered = co_await shop.client.call(seat.holder, offer_gift, gift, tickets, email);
+  const auto offered =
+      co_await attempt(shop.client.call(seat.holder, offer_gift, gift, tickets, email));
   if (!offered) co_return Done{};
   bool is_withdrawn = false;
   Story race = shop.client.both(
       take_gift(shop, to, gift),
       withdraw_gift(shop, seat, shop.dice.one_in(3) ? 0 : shop.dice.between(0, 400), is_withdrawn));
-  co_await race;
+  co_await std::move(race);
   shop.count(is_withdrawn ? "gift withdrawn" : "gift accepted");
   if (is_withdrawn) co_return Done{};
   seat.holder = to;

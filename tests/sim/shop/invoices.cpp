@@ -17,18 +17,17 @@ struct Billed {
 
 Task<Seen<Invoicer>> set_invoice_details(Invocation call) {
   const Invoicer::Command set = Invoicer::SetDetails{{{"Theatre", "Bonn"}, "", "", "UTC"}};
-  return task_of(call.market.invoices, &InvoiceService::ask, call.user(), set, call.ask_options());
+  return call.market.invoices.ask(call.user(), set, call.ask_options());
 }
 
 Task<Page<DocumentSummary>> all_documents(Invocation call) {
   const SellerPeriod always{call.user(), 0, std::numeric_limits<TimeMs>::max()};
-  return task_of(call.market.invoices, &InvoiceService::documents_in, always,
-                 PageRequest{5'000, {}});
+  return call.market.invoices.documents_in(always, PageRequest{5'000, {}});
 }
 
 // A run that fails is not repeated at once, because the next one follows soon.
 Task<Done> try_to_issue(Invocation call, std::uint64_t history) {
-  co_await issue_documents(call, history);
+  co_await attempt(issue_documents(call, history));
   co_return Done{};
 }
 
@@ -68,7 +67,7 @@ void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
 
 Story enter_invoice_details(Shop& shop) {
   for (std::size_t i = 0; i < seller_count; ++i)
-    co_await shop.client.call(shop.people[i].id, set_invoice_details);
+    co_await attempt(shop.client.call(shop.people[i].id, set_invoice_details));
   co_return Done{};
 }
 
@@ -78,10 +77,10 @@ Story issue_invoices(Shop& shop) {
 
 Story compare_invoices(Shop& shop) {
   const std::uint64_t history = shop.restored ? 1 : 0;
-  co_await shop.client.call(the_operator, issue_documents, history);
+  co_await attempt(shop.client.call(the_operator, issue_documents, history));
   std::map<OrderId, Billed> billed;
   for (const ShowFacts& show : shop.books.shows) {
-    const auto page = co_await shop.client.call(show.seller, all_documents);
+    const auto page = co_await attempt(shop.client.call(show.seller, all_documents));
     expect_numbers(shop, show.seller, page.value().rows);
     for (const DocumentSummary& document : page->rows) {
       billed[document.order].gross += document.gross.minor;

@@ -79,8 +79,7 @@ Task<LedgerSums> read_sums(Shop& shop, const std::optional<UserId>& payee) {
 
 Story compare_payee(Shop& shop, UserId payee, Cents share, Finding& difference) {
   using enum LedgerAccount;
-  auto reading = read_sums(shop, payee);
-  const auto sums = co_await reading;
+  const auto sums = co_await attempt(read_sums(shop, payee));
   const Balances& all = sums.value().all;
   const Cents received = shop.bank.received_by(payee);
   compare(difference, "ledger", "the transfers to " + payee.text, -all[transfers], received);
@@ -90,7 +89,7 @@ Story compare_payee(Shop& shop, UserId payee, Cents share, Finding& difference) 
 }
 
 Story compare_list(Shop& shop, MoneyList list, std::set<OrderId> missing, Finding& difference) {
-  const auto page = co_await shop.client.call(the_operator, request::money_list, list);
+  const auto page = co_await attempt(shop.client.call(the_operator, request::money_list, list));
   for (const OrderRow& row : page.value().rows) missing.erase(row.id);
   if (!missing.empty() && difference.check.empty())
     difference = Finding{"lists", "the operator is not shown order " + missing.begin()->hex()};
@@ -115,7 +114,7 @@ std::string describe_payment(const Order::Payment& payment) {
 
 Story explain(Shop& shop, Finding& difference) {
   using enum LedgerAccount;
-  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
   for (const OrderRow& row : orders.value().rows)
     for (const Order::Payment& payment : row.state.payments) {
       if (!shop.bank.captured_at.contains(payment.id)) continue;
@@ -138,12 +137,11 @@ Story explain(Shop& shop, Finding& difference) {
 
 Story compare_ledger(Shop& shop, Finding& difference) {
   using enum LedgerAccount;
-  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
   for (const OrderRow& row : orders.value().rows) compare_sale(shop, row, difference);
 
   Expected expected = expected_of(shop);
-  auto reading = read_sums(shop, std::nullopt);
-  const auto sums = co_await reading;
+  const auto sums = co_await attempt(read_sums(shop, std::nullopt));
   const Balances& all = sums.value().all;
   for (const LedgerAccount account :
        {charges, refunds, disputes, other_refunds, disputed, owed, commission, cover, counter_sales,
@@ -164,7 +162,7 @@ Story compare_ledger(Shop& shop, Finding& difference) {
 
 // Every party may have its money while an offset still stands in for a refused reversal.
 Story find_unsettled_orders(Shop& shop, Finding& difference) {
-  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
   for (const OrderRow& row : orders.value().rows)
     for (const Order::Payment& payment : row.state.payments)
       if (difference.check.empty() && row.state.is_unsettled(payment, ReminderName::refund))

@@ -58,7 +58,7 @@ std::optional<bool> is_held_by(const Shop& shop, const Sale& sale, const Line& l
 // An order whose payment was under way at that time may be completed or refunded.
 Story forget_lost_sales(Shop& shop, TimeMs until) {
   for (auto& [id, sale] : shop.books.sales) {
-    const auto order = co_await shop.client.call(the_operator, request::read_order, id);
+    const auto order = co_await attempt(shop.client.call(the_operator, request::read_order, id));
     const Order::Payment* paid = order ? order->state->captured_payment() : nullptr;
     if (paid && !sale.is_paid && shop.bank.captured_at.contains(paid->id))
       revive(shop, sale, paid->id);
@@ -87,7 +87,8 @@ void watch_restored_refunds(Shop& shop) {
 Story compare_restored_tickets(Shop& shop) {
   for (auto& [id, sale] : shop.books.sales)
     for (const Line& line : sale.lines) {
-      const auto read = co_await shop.client.call(the_operator, request::read_ticket, line.ticket);
+      const auto read =
+          co_await attempt(shop.client.call(the_operator, request::read_ticket, line.ticket));
       const bool is_held = read && read->state->valid_code() && read->state->sale()->order == id;
       shop.expect(is_held == is_held_by(shop, sale, line).value_or(is_held), "holders",
                   "order " + id.hex() + (is_held ? " still has" : " does not have") + " ticket " +

@@ -42,13 +42,15 @@ bool has_followed(const Sale& sale, const Order::State& order) {
 
 Story find_difference(Shop& shop, Sale& first, std::string& difference) {
   for (const Sale* sale : first.family) {
-    const auto order = co_await shop.client.call(the_operator, request::read_order, sale->id);
+    const auto order =
+        co_await attempt(shop.client.call(the_operator, request::read_order, sale->id));
     if (has_followed(*sale, *order.value().state)) continue;
     difference = "order " + sale->id.hex() + " has not followed its tickets";
     co_return Done{};
   }
   for (const Line& line : first.lines) {
-    const auto ticket = co_await shop.client.call(the_operator, request::read_ticket, line.ticket);
+    const auto ticket =
+        co_await attempt(shop.client.call(the_operator, request::read_ticket, line.ticket));
     const std::string wrong = difference_of(*line.seat, *ticket.value().state);
     if (!wrong.empty()) difference = "ticket " + line.ticket.hex() + " " + wrong;
   }
@@ -64,7 +66,7 @@ Story try_codes(Shop& shop, TicketId ticket, std::vector<const Seat*> seats) {
     for (const CodeId& code : seat->codes) {
       const Ticket::Command check_in = Ticket::CheckIn{{seller}, code, {shop.new_id<ScanId>()}};
       const auto scanned =
-          co_await shop.client.call(seller, request::change_ticket, ticket, check_in);
+          co_await attempt(shop.client.call(seller, request::change_ticket, ticket, check_in));
       valid += scanned ? 1 : 0;
     }
   }
@@ -112,7 +114,7 @@ Story try_every_code(Shop& shop) {
 }
 
 Story compare_orders(Shop& shop) {
-  const auto page = co_await shop.client.call(the_operator, request::all_orders);
+  const auto page = co_await attempt(shop.client.call(the_operator, request::all_orders));
   for (const OrderRow& row : page.value().rows) {
     const std::string name = "order " + row.id.hex();
     const auto known = shop.books.sales.find(row.id);
@@ -137,7 +139,8 @@ Story compare_orders(Shop& shop) {
 Story compare_availability(Shop& shop) {
   const Allocator::Command read = Allocator::ReadAvailability{};
   for (const ShowFacts& show : shop.books.shows) {
-    const auto answer = co_await shop.client.call(the_operator, request::allocate, show.id, read);
+    const auto answer =
+        co_await attempt(shop.client.call(the_operator, request::allocate, show.id, read));
     const QuotaCounts& counts = answer.value().state->availability.total;
     std::uint64_t sold = 0;
     for (const Seat& seat : shop.books.seats)
@@ -152,7 +155,7 @@ Story compare_availability(Shop& shop) {
 
 Story compare_stranded_tickets(Shop& shop) {
   const auto page =
-      co_await shop.client.call(the_operator, request::money_list, MoneyList::stranded);
+      co_await attempt(shop.client.call(the_operator, request::money_list, MoneyList::stranded));
   std::set<TicketId> listed;
   for (const OrderRow& row : page.value().rows)
     for (const Handback& each : stranded_tickets(row.state)) {

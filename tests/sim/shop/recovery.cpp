@@ -11,7 +11,7 @@ Story repeat_cancellations(Shop& shop) {
   for (const ShowFacts& show : shop.books.shows) {
     if (!show.is_cancelled) continue;
     const Show::Command cancel = Show::MoveTo{show.seller, Show::Stage::cancelled};
-    co_await shop.client.call(show.seller, request::change_show, show.id, cancel);
+    co_await attempt(shop.client.call(show.seller, request::change_show, show.id, cancel));
   }
   co_return Done{};
 }
@@ -19,7 +19,7 @@ Story repeat_cancellations(Shop& shop) {
 Story lift_restored_blocks(Shop& shop) {
   for (const Person& person : shop.people) {
     const Account::Command lift = Account::Update{person.id, Account::Change::unblock};
-    co_await shop.client.call(the_operator, request::change_account, person.id, lift);
+    co_await attempt(shop.client.call(the_operator, request::change_account, person.id, lift));
   }
   co_return Done{};
 }

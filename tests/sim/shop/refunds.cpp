@@ -43,7 +43,8 @@ Story advance_debt(Shop& shop, Sale& sale) {
   sale.is_advanced = true;
   shop.note(sale, "the operator says to pay");
   shop.count("debt advanced");
-  co_await shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::pay);
+  co_await attempt(
+      shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::pay));
   co_return Done{};
 }
 
@@ -67,7 +68,7 @@ RefundRequest refund_request(Shop& shop, const Sale& sale, std::vector<TicketId>
 Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_granted) {
   const Principal caller = caller_of(request);
   for (;;) {
-    const auto order = co_await shop.client.call(caller, refund_order, sale.id, request);
+    const auto order = co_await attempt(shop.client.call(caller, refund_order, sale.id, request));
     const Refund* refund =
         order ? order->state->captured_payment()->find_refund(request.id) : nullptr;
     // It grants nothing new, and may wait for the payee's money as long as the debt that it pays.
@@ -128,7 +129,7 @@ Story relist_ticket(Shop& shop, Sale& sale) {
   RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
   request.only_relists = true;
   const Principal caller = caller_of(request);
-  const auto order = co_await shop.client.call(caller, refund_order, sale.id, request);
+  const auto order = co_await attempt(shop.client.call(caller, refund_order, sale.id, request));
   if (!order) co_return Done{};
   shop.note(sale, "ticket " + line.ticket.hex() + " put back on sale");
   shop.expect(line.has_ended && !line.seat->is_used, "tickets",
@@ -145,9 +146,8 @@ Story refund_at_the_door(Shop& shop, Sale& sale) {
   const RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
   bool is_granted = false;
   bool came_late = false;
-  Story race = shop.client.both(ask_for_refund(shop, sale, request, is_granted),
-                                scan_soon(shop, *line.seat, request.id, came_late));
-  co_await race;
+  co_await shop.client.both(ask_for_refund(shop, sale, request, is_granted),
+                            scan_soon(shop, *line.seat, request.id, came_late));
   if (!is_granted) co_return Done{};
   shop.expect(!(came_late && line.seat->is_used), "door",
               "a ticket admitted while its refund was under way" + shop.notes[sale.first().id]);
@@ -192,7 +192,8 @@ Story release_early(Shop& shop, Sale& sale) {
   sale.is_released = true;
   shop.note(sale, "released by the operator");
   shop.count("released early");
-  co_await shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::release);
+  co_await attempt(
+      shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::release));
   co_return Done{};
 }
 
@@ -201,7 +202,7 @@ Story pay_debt_by_hand(Shop& shop, Sale& sale) {
   const Order::Command verdict =
       Order::SettleByOperator{sale.payment.value(), Order::Verdict::refunded, {}, "By bank"};
   const auto order =
-      co_await shop.client.call(the_operator, request::change_order, sale.id, verdict);
+      co_await attempt(shop.client.call(the_operator, request::change_order, sale.id, verdict));
   if (!order) co_return Done{};
   const Dispute* dispute = latest_dispute(shop, sale);
   shop.expect(!dispute || dispute->status > Dispute::Status::open, "parties",

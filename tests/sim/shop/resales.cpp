@@ -10,16 +10,17 @@ namespace {
 constexpr DurationMs resale_hold_ms = 20'000;
 
 Task<std::vector<TicketRow>> read_resales(Invocation call, ShowId show) {
-  return task_of(call.market.allocation, &AllocationService::resales_of, show);
+  return call.market.allocation.resales_of(show);
 }
 
 // The list is judged only if the ticket has not changed while it was read.
 Story look_at_resales(Shop& shop, TicketId ticket) {
-  const auto before = co_await shop.client.call(the_operator, request::read_ticket, ticket);
+  const auto before =
+      co_await attempt(shop.client.call(the_operator, request::read_ticket, ticket));
   const std::optional<ShowId> show = before.value().state->listing.show;
   if (!show) co_return Done{};
-  const auto listed = co_await shop.client.call(the_operator, read_resales, *show);
-  const auto after = co_await shop.client.call(the_operator, request::read_ticket, ticket);
+  const auto listed = co_await attempt(shop.client.call(the_operator, read_resales, *show));
+  const auto after = co_await attempt(shop.client.call(the_operator, request::read_ticket, ticket));
   if (after.value().version != before->version) co_return Done{};
   const bool is_listed = std::ranges::count(listed.value(), ticket, &TicketRow::id) == 1;
   shop.expect(is_listed == after->state->is_for_sale(), "resales",
@@ -36,9 +37,10 @@ Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
   wanted.items.push_back({{}, 1, false, line.ticket});
   const OnceKey key = shop.new_key();
   const auto placed =
-      co_await shop.client.call(buyer.id, request::order, wanted, resale_hold_ms, key);
+      co_await attempt(shop.client.call(buyer.id, request::order, wanted, resale_hold_ms, key));
   if (!placed) co_return Done{};
-  const auto ticket = co_await shop.client.call(buyer.id, request::read_ticket, line.ticket);
+  const auto ticket =
+      co_await attempt(shop.client.call(buyer.id, request::read_ticket, line.ticket));
   const auto& offer = ticket.value().state->resale;
   if (!offer || offer->sale.order != sale.id) {  // a refund has put it on sale again
     shop.client.start(check_out(shop, placed->id));
@@ -59,9 +61,8 @@ Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
 Story reserve_during_refund(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
   const RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
   bool is_granted = false;
-  Story race = shop.client.both(ask_for_refund(shop, sale, request, is_granted),
-                                reserve(shop, sale, line, resale));
-  co_await race;
+  co_await shop.client.both(ask_for_refund(shop, sale, request, is_granted),
+                            reserve(shop, sale, line, resale));
   shop.count("refund races a resale");
   if (is_granted) shop.books.refund_tickets(sale, request.tickets);
   co_return Done{};
@@ -91,15 +92,15 @@ Story resell(Shop& shop, Sale& any) {
     line.asking_price = shop.dice.between(line.price / 2 + 1, line.price * (by_payout ? 3 : 2) / 2);
   const Money price{line.asking_price};
   const bool is_disputed = shop.books.returned(sale).open > 0;
-  co_await shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price,
-                            by_payout);
+  co_await attempt(
+      shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price, by_payout));
   if (shop.dice.one_in(8)) co_return co_await look_at_resales(shop, seat.ticket);  // it stays open
 
   Sale* resale = nullptr;
   const bool is_raced = shop.dice.one_in(6);
   Story reserving = is_raced ? reserve_during_refund(shop, sale, line, resale)
                              : reserve(shop, sale, line, resale);
-  co_await reserving;
+  co_await std::move(reserving);
   if (!resale) co_return Done{};
   const std::string& story = shop.notes[sale.first().id];
   shop.expect(!is_disputed, "resales", "a ticket was reserved during a dispute" + story);

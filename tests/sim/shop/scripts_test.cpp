@@ -20,9 +20,9 @@ Story buy_the_listing(Shop& shop) {
   OrderRequest wanted;
   wanted.items.push_back({{}, 1, false, shop.listings.begin()->first});
   const OnceKey key = shop.new_key();
-  const auto placed = co_await shop.client.call(shop.people.back().id, request::order, wanted,
-                                                Client::step_ms, key);
-  if (placed) co_await check_out(shop, placed->id);
+  const auto placed = co_await attempt(
+      shop.client.call(shop.people.back().id, request::order, wanted, Client::step_ms, key));
+  if (placed) co_await check_out(shop, placed->id, wanted.code);
   co_return Done{};
 }
 

@@ -13,21 +13,21 @@ constexpr DurationMs far_ahead_ms = DurationMs{100} * 86'400'000;
 constexpr std::uint64_t row_length = 6;
 
 Task<Seen<Production>> read_season(Invocation call, ProductionId id) {
-  return task_of(call.market.productions, &ProductionService::get, id, call.deadline());
+  return call.market.productions.get(id, call.deadline());
 }
 
 Task<Page<ShowRow>> shows_of_caller(Invocation call) {
-  return task_of(call.market.shows, &ShowService::shows_of, call.user(), PageRequest{1'000, {}});
+  return call.market.shows.shows_of(call.user(), PageRequest{1'000, {}});
 }
 
 Task<PictureFiles> read_picture(Invocation call, StoredPicture picture) {
-  return task_of(call.market.shows, &ShowService::picture_files, std::move(picture));
+  return call.market.shows.picture_files(std::move(picture));
 }
 
 Story change_season(Shop& shop, Production::Command command) {
   const std::optional<Version> any_version;
-  const auto changed = co_await shop.client.call(shop.people[0].id, change_production,
-                                                 shop.season.id, command, any_version);
+  const auto changed = co_await attempt(
+      shop.client.call(shop.people[0].id, change_production, shop.season.id, command, any_version));
   shop.expect(changed.has_value(), "season", "a change of the production was rejected");
   if (changed && !Production::reminders(*changed->state).empty())
     shop.count("dates left to the reminder");
@@ -36,7 +36,8 @@ Story change_season(Shop& shop, Production::Command command) {
 
 Story await_dates(Shop& shop) {
   for (;;) {
-    const auto season = co_await shop.client.call(the_operator, read_season, shop.season.id);
+    const auto season =
+        co_await attempt(shop.client.call(the_operator, read_season, shop.season.id));
     if (Production::reminders(*season.value().state).empty()) co_return Done{};
     co_await shop.client.sleep(100);
   }
@@ -98,7 +99,7 @@ Story open_season(Shop& shop, ShowFacts& show, Show::Create create, Show::StoreP
 
 Story manage_season(Shop& shop) {
   if (!std::exchange(shop.season.is_ready, false)) co_return Done{};
-  const auto season = co_await shop.client.call(the_operator, read_season, shop.season.id);
+  const auto season = co_await attempt(shop.client.call(the_operator, read_season, shop.season.id));
   const Production::Command change = any_change(shop, season.value().state->show);
   co_await change_season(shop, change);
   shop.count("production changed");
@@ -116,20 +117,21 @@ Story hold_seat(Shop& shop) {
   const std::size_t index = show.holds.size();
   show.holds.emplace_back(ticket, never, never);
   Show::Command mark = Show::MarkSeats{show.seller, {seat}, true, {}};
-  const auto held = co_await shop.client.call(show.seller, request::change_show, show.id, mark);
+  const auto held =
+      co_await attempt(shop.client.call(show.seller, request::change_show, show.id, mark));
   if (!held) co_return Done{};
   std::get<1>(show.holds[index]) = shop.now();
   shop.count("seat held");
   co_await shop.client.sleep(shop.dice.between(1'000, 5'000));
   std::get<2>(show.holds[index]) = shop.now();
   std::get<Show::MarkSeats>(mark).is_held = false;
-  co_await shop.client.call(show.seller, request::change_show, show.id, mark);
+  co_await attempt(shop.client.call(show.seller, request::change_show, show.id, mark));
   co_return Done{};
 }
 
 Story compare_season(Shop& shop) {
   co_await await_dates(shop);
-  const auto shows = co_await shop.client.call(shop.people[0].id, shows_of_caller);
+  const auto shows = co_await attempt(shop.client.call(shop.people[0].id, shows_of_caller));
   std::set<ShowId> found;
   for (const ShowRow& row : shows.value().rows) {
     if (row.id == shop.books.shows.front().id) continue;
@@ -141,7 +143,7 @@ Story compare_season(Shop& shop) {
                 "season", "date " + row.id.hex() + " has not followed its production");
     Answered<PictureFiles> files;
     if (show.details.picture)
-      files = co_await shop.client.call(the_operator, read_picture, *show.details.picture);
+      files = co_await attempt(shop.client.call(the_operator, read_picture, *show.details.picture));
     shop.expect(files.value().large == shop.season.picture, "season", "a date has another picture");
     if (show.details.picture) shop.count("picture");
   }

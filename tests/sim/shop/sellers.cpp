@@ -71,18 +71,18 @@ Story edit(Shop& shop, ShowFacts& show, Show::Details& details) {
   revise(shop.dice, details);
   const Show::Command command =
       Show::Edit{show.seller, details, categories_of(show, 8 + shop.dice.below(9))};
-  const auto edited = co_await change(shop, show, command);
+  const auto edited = co_await attempt(change(shop, show, command));
   // A postponement comes too late for proceeds that may have been released already.
   if (edited && shop.now() < show.ends_at + payout_delay_ms) show.ends_at = *details.ends_at;
   if (edited) shop.count("show edited");
-  co_await move_to(shop, show, Show::Stage::published);  // a block may have stopped it
+  co_await attempt(move_to(shop, show, Show::Stage::published));  // a block may have stopped it
   co_return Done{};
 }
 
 // Sales pause meanwhile, so that the time of an order tells the judge its price.
 Story change_prices(Shop& shop, ShowFacts& show, Show::Details& details) {
   if (std::exchange(show.are_prices_in_use, true)) co_return Done{};
-  const auto stopped = co_await move_to(shop, show, Show::Stage::stopped);
+  const auto stopped = co_await attempt(move_to(shop, show, Show::Stage::stopped));
   show.are_prices_in_use = stopped.has_value();
   if (!stopped) co_return Done{};
   co_await shop.client.sleep(pause_ms);
@@ -90,14 +90,14 @@ Story change_prices(Shop& shop, ShowFacts& show, Show::Details& details) {
   for (auto& [category, price] : next.prices)
     if (price != 0) price += shop.dice.between(1, 99);
   const Show::Command command = Show::Edit{show.seller, details, categories_of(next, 16)};
-  const auto edited = co_await change(shop, show, command);
+  const auto edited = co_await attempt(change(shop, show, command));
   if (edited) {
     show.former_prices[shop.now()] = std::exchange(show.prices, next.prices);
     shop.count("prices changed");
   }
   co_await shop.client.sleep(pause_ms);
   show.are_prices_in_use = false;
-  co_await move_to(shop, show, Show::Stage::published);
+  co_await attempt(move_to(shop, show, Show::Stage::published));
   co_return Done{};
 }
 
@@ -114,7 +114,7 @@ Story cancel_show(Shop& shop, ShowFacts& show) {
   shop.count(shop.now() > show.ends_at + payout_delay_ms ? "cancelled after its release"
                                                          : "cancelled before its release");
   if (shop.dice.one_in(2)) shop.client.start(crash_leader_soon(shop, show.id.slot()));
-  const auto cancelled = co_await move_to(shop, show, Show::Stage::cancelled);
+  const auto cancelled = co_await attempt(move_to(shop, show, Show::Stage::cancelled));
   shop.expect(cancelled.has_value(), "shows", "a cancellation was rejected");
   co_return Done{};
 }
@@ -146,8 +146,8 @@ Story put_on_show(Shop& shop, bool is_seated) {
   if (is_seated)
     co_await open_season(shop, show, create, plan);
   else
-    co_await change(shop, show, alone);
-  const auto published = co_await move_to(shop, show, Show::Stage::published);
+    co_await attempt(change(shop, show, alone));
+  const auto published = co_await attempt(move_to(shop, show, Show::Stage::published));
   shop.expect(published.has_value(), "shows", "a show could not be published");
   if (is_seated) co_await make_codes(shop);
 
@@ -168,14 +168,15 @@ Story list_ticket(Shop& shop) {
   if (!seller.is_active) co_return Done{};
   const Money price{shop.dice.between(100, 9'999)};
   const OnceKey key = shop.new_key();
-  const auto offered = co_await shop.client.call(seller.id, request::list_ticket, price, key);
+  const auto offered =
+      co_await attempt(shop.client.call(seller.id, request::list_ticket, price, key));
   shop.listings[offered.value().id] = Listed{seller.id, price.minor};
   co_return Done{};
 }
 
 Story take_ticket_down(Shop& shop) {
   const TicketId ticket = any_ticket(shop);
-  co_await shop.client.call(the_operator, request::take_down, ticket);
+  co_await attempt(shop.client.call(the_operator, request::take_down, ticket));
   co_return Done{};
 }
 

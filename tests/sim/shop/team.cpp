@@ -32,8 +32,8 @@ Story change_member(Shop& shop, UserId member) {
   const MemberRole role = staff_roles.at(shop.dice.below(staff_roles.size()));
   Organisation::Command command = Organisation::SetRole{owner, member, role};
   if (shop.dice.one_in(4)) command = Organisation::Remove{owner, member};
-  co_await tell_team(shop, owner, command);
-  const auto team = co_await shop.client.call(owner, read_organisation, owner);
+  co_await attempt(tell_team(shop, owner, command));
+  const auto team = co_await attempt(shop.client.call(owner, read_organisation, owner));
   const Organisation::Member* now = team.value().state->member(member);
   if (now)
     shop.team.roles[member] = now->role;
@@ -48,7 +48,7 @@ Story try_action(Shop& shop, UserId user) {
       granted_roles.begin(), static_cast<std::ptrdiff_t>(shop.dice.below(granted_roles.size())));
   const bool was_active = owner.is_active;
   const std::size_t blocks = owner.blocks.size();
-  const auto allowed = co_await shop.client.call(user, authorise, action, owner.id);
+  const auto allowed = co_await attempt(shop.client.call(user, authorise, action, owner.id));
   if (!was_active || !owner.is_active || owner.blocks.size() != blocks ||
       !shop.person(user).is_active)
     co_return Done{};
@@ -65,15 +65,15 @@ Story try_action(Shop& shop, UserId user) {
 Story invite_team(Shop& shop) {
   const UserId owner = shop.people[0].id;
   const std::string name = "Theatre";
-  co_await shop.client.call(owner, name_organisation, owner, name);
+  co_await attempt(shop.client.call(owner, name_organisation, owner, name));
   for (std::size_t i = 0; i < staff_roles.size(); ++i) {
     const Person& person = shop.people[seller_count + i];
     const auto id = shop.new_id<InvitationId>();
     const Organisation::Command invite =
         Organisation::Invite{owner, id, staff_roles.at(i), person.email.text};
     const Organisation::Command join = Organisation::Join{person.id, id};
-    co_await tell_team(shop, owner, invite);
-    const auto joined = co_await tell_team(shop, person.id, join);
+    co_await attempt(tell_team(shop, owner, invite));
+    const auto joined = co_await attempt(tell_team(shop, person.id, join));
     shop.expect(joined.has_value(), "roles", "an invitation could not be accepted");
     shop.team.roles[person.id] = staff_roles.at(i);
   }
@@ -91,7 +91,8 @@ Story work_in_team(Shop& shop) {
 }
 
 Story compare_team(Shop& shop) {
-  const auto team = co_await shop.client.call(the_operator, read_organisation, shop.people[0].id);
+  const auto team =
+      co_await attempt(shop.client.call(the_operator, read_organisation, shop.people[0].id));
   const Organisation::State& state = *team.value().state;
   shop.expect(!state.is_blocked(), "roles", "the organisation is still blocked");
   for (const auto& [user, role] : shop.team.roles)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
@@ -77,79 +78,70 @@ const WebhookOptions& SubscriptionDoor::webhooks() const {
   return delivery_parts(door_.runtime()).webhooks;
 }
 
-void SubscriptionDoor::ask(SubscriptionId id, Subscription::Command command, AskOptions options,
-                           Callback<Seen<Subscription>> done) {
-  door_.ask<Subscription>(std::move(id), std::move(command), options, {}, std::move(done));
+Task<Seen<Subscription>> SubscriptionDoor::ask(SubscriptionId id, Subscription::Command command,
+                                               AskOptions options) {
+  return ask_aggregate<Subscription>(door_, std::move(id), std::move(command), options);
 }
-void SubscriptionDoor::ask(SubscriptionId id, Delivery::Command command, AskOptions options,
-                           Callback<Seen<Delivery>> done) {
-  door_.ask<Delivery>(std::move(id), std::move(command), options, {}, std::move(done));
+Task<Seen<Delivery>> SubscriptionDoor::ask(SubscriptionId id, Delivery::Command command,
+                                           AskOptions options) {
+  return ask_aggregate<Delivery>(door_, std::move(id), std::move(command), options);
 }
-void SubscriptionDoor::ask(TokenId id, ServiceToken::Command command, AskOptions options,
-                           Callback<Seen<ServiceToken>> done) {
-  door_.ask<ServiceToken>(id, std::move(command), options, {}, std::move(done));
+Task<Seen<ServiceToken>> SubscriptionDoor::ask(TokenId id, ServiceToken::Command command,
+                                               AskOptions options) {
+  return ask_aggregate<ServiceToken>(door_, id, std::move(command), options);
 }
-void SubscriptionDoor::get(SubscriptionId id, TimeMs deadline, Callback<Seen<Subscription>> done) {
+Task<Seen<Subscription>> SubscriptionDoor::get(SubscriptionId id, TimeMs deadline) {
+  auto subscription = co_await read_aggregate<Subscription>(door_, std::move(id), deadline);
   // One that was deleted is not there, though its name remembers its generations.
-  door_.get<Subscription>(std::move(id), deadline,
-                          [done = std::move(done)](Answered<Seen<Subscription>> answer) {
-                            if (answer && answer->state->is_deleted)
-                              return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
-                            done(std::move(answer));
-                          });
+  if (subscription.state->is_deleted) co_return rejected_as(Rejection::not_found);
+  co_return subscription;
 }
-void SubscriptionDoor::get(TokenId id, TimeMs deadline, Callback<Seen<ServiceToken>> done) {
-  door_.get<ServiceToken>(id, deadline, std::move(done));
+Task<Seen<ServiceToken>> SubscriptionDoor::get(TokenId id, TimeMs deadline) {
+  return read_aggregate<ServiceToken>(door_, id, deadline);
 }
 
 // A subscription's backlog spans all shards, including those that its replica does not hold.
-void SubscriptionDoor::subscriptions(std::optional<std::string> service,
-                                     Callback<std::vector<SubscriptionRow>> done) {
-  auto list = [this, service = std::move(service), done = std::move(done)](Answered<Places> ends) {
-    if (!ends) return done(tl::unexpected(std::move(ends.error())));
-    run_list(queries_, door_.runtime(),
-             subscription_query::Subscriptions{service, *std::move(ends)}, rows_only(done));
-  };
-  if (!door_.runtime().forwarding) return list(Places{});
-  end_of_log(std::move(list));
+Task<std::vector<SubscriptionRow>> SubscriptionDoor::subscriptions(
+    std::optional<std::string> service) {
+  subscription_query::Subscriptions query{std::move(service), {}};
+  if (door_.runtime().forwarding) query.ends = co_await end_of_log();
+  co_return co_await rows_only(read_list(queries_, door_.runtime(), std::move(query)));
 }
 
-void SubscriptionDoor::letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done) {
-  get(std::move(id), door_.runtime().clock.now_ms() + 5'000,
-      [this, done = std::move(done)](Answered<Seen<Subscription>> answer) {
-        if (!answer) return done(tl::unexpected(std::move(answer.error())));
-        std::vector<Unsettled> listed;
-        for (const auto& letter : answer->state->letters)
-          listed.push_back({letter.shard, letter.place});
-        auto then = [state = answer->state,
-                     done](const Answered<std::vector<LoggedEvent>>& events) {
-          if (!events) return done(tl::unexpected(events.error()));
-          std::vector<DeadLetter> found;
-          for (const LoggedEvent& event : *events)
-            found.push_back({state->letters[found.size()], event, feed_entry({0, *event.record})});
-          done(std::move(found));
-        };
-        delivery_parts(door_.runtime()).log->read_listed(reader_client, std::move(listed), then);
-      });
+Task<std::vector<DeadLetter>> SubscriptionDoor::letters(SubscriptionId id) {
+  using Events = std::vector<LoggedEvent>;
+  const auto subscription = co_await get(std::move(id), door_.runtime().clock.now_ms() + 5'000);
+  const auto& buried = subscription.state->letters;
+  std::vector<Unsettled> listed;
+  listed.reserve(buried.size());
+  for (const auto& letter : buried) listed.push_back({letter.shard, letter.place});
+  const auto events = co_await from_callback<Events>([&](Callback<Events> done) {
+    delivery_parts(door_.runtime())
+        .log->read_listed(reader_client, std::move(listed), std::move(done));
+  });
+  std::vector<DeadLetter> found;
+  for (const LoggedEvent& event : events)
+    found.push_back({buried[found.size()], event, feed_entry({0, *event.record})});
+  co_return found;
 }
-void SubscriptionDoor::find_start(BeginAt begin, Callback<Subscription::Start> done) {
-  if (begin.is_end)
-    return end_of_log([from = begin.from, done = std::move(done)](const Answered<Places>& ends) {
-      if (!ends) return done(tl::unexpected(ends.error()));
-      done(Subscription::Start{from, *ends});
-    });
-  door_.run(door_.runtime().lists, reader_client, std::move(done),
-            [&journal = door_.runtime().journal, begin = std::move(begin)] {
-              return start_at(journal, begin);
-            });
+Task<Subscription::Start> SubscriptionDoor::find_start(BeginAt begin) {
+  if (begin.is_end) {
+    auto ends = co_await end_of_log();
+    co_return Subscription::Start{std::move(begin.from), std::move(ends)};
+  }
+  const auto search = [&](Callback<Subscription::Start> done) {
+    door_.run(door_.runtime().lists, reader_client, std::move(done),
+              [&journal = door_.runtime().journal, begin] { return start_at(journal, begin); });
+  };
+  co_return co_await from_callback<Subscription::Start>(search);
 }
-void SubscriptionDoor::end_of_log(Callback<Places> done) {
-  run_list(queries_, door_.runtime(), subscription_query::LogEnds{}, rows_only(std::move(done)));
+Task<Places> SubscriptionDoor::end_of_log() {
+  return rows_only(read_list(queries_, door_.runtime(), subscription_query::LogEnds{}));
 }
 std::size_t SubscriptionDoor::shards() const { return door_.runtime().shards.count(); }
 
-void SubscriptionDoor::tokens(PageRequest page, Callback<Page<TokenRow>> done) {
-  run_list(queries_, door_.runtime(), subscription_query::Tokens{std::move(page)}, std::move(done));
+Task<Page<TokenRow>> SubscriptionDoor::tokens(PageRequest page) {
+  return read_list(queries_, door_.runtime(), subscription_query::Tokens{std::move(page)});
 }
 
 }  // namespace usher

@@ -1,5 +1,5 @@
 // The door to subscriptions, and to the tokens by which services reach them; beside the market's
-// (market.hpp), whose words on callbacks hold here, too.
+// (market.hpp), whose words on tasks hold here, too.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
@@ -74,27 +74,24 @@ class SubscriptionDoor {
   [[nodiscard]] const SubscriptionLimits& limits() const;
   [[nodiscard]] const WebhookOptions& webhooks() const;
 
-  void ask(SubscriptionId id, Subscription::Command command, AskOptions options,
-           Callback<Seen<Subscription>> done);
-  void ask(SubscriptionId id, Delivery::Command command, AskOptions options,
-           Callback<Seen<Delivery>> done);
-  void ask(TokenId id, ServiceToken::Command command, AskOptions options,
-           Callback<Seen<ServiceToken>> done);
-  void get(SubscriptionId id, TimeMs deadline, Callback<Seen<Subscription>> done);
-  void get(TokenId id, TimeMs deadline, Callback<Seen<ServiceToken>> done);
+  Task<Seen<Subscription>> ask(SubscriptionId id, Subscription::Command command,
+                               AskOptions options);
+  Task<Seen<Delivery>> ask(SubscriptionId id, Delivery::Command command, AskOptions options);
+  Task<Seen<ServiceToken>> ask(TokenId id, ServiceToken::Command command, AskOptions options);
+  Task<Seen<Subscription>> get(SubscriptionId id, TimeMs deadline);
+  Task<Seen<ServiceToken>> get(TokenId id, TimeMs deadline);
 
   // All of one service, or of all; in the order of their names.
-  void subscriptions(std::optional<std::string> service,
-                     Callback<std::vector<SubscriptionRow>> done);
+  Task<std::vector<SubscriptionRow>> subscriptions(std::optional<std::string> service);
   // The oldest first.
-  void letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done);
+  Task<std::vector<DeadLetter>> letters(SubscriptionId id);
   // not_found: the cursor is of another history.
-  void find_start(BeginAt begin, Callback<Subscription::Start> done);
+  Task<Subscription::Start> find_start(BeginAt begin);
   // Where the log ends: behind all that anybody was answered until now, by whatever node.
-  void end_of_log(Callback<Places> done);
+  Task<Places> end_of_log();
   [[nodiscard]] std::size_t shards() const;
   // Those that were not revoked, the oldest first.
-  void tokens(PageRequest page, Callback<Page<TokenRow>> done);
+  Task<Page<TokenRow>> tokens(PageRequest page);
 
   // Through this door.
   [[nodiscard]] BeingMade& being_made() { return being_made_; }

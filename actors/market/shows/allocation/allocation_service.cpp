@@ -3,13 +3,13 @@
 #include <algorithm>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
-#include "actors/runtime/door.hpp"
 
 namespace usher {
 namespace allocation_query {
@@ -93,37 +93,37 @@ AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_or
                allocation_query::Resales>(queries, queries.runtime());
 }
 
-void AllocationService::allocate(ShowId show, Allocator::Command command, TimeMs deadline,
-                                 Callback<Seen<Allocator>> done) const {
-  if (!all_nodes_read_shows() || !all_nodes_read(command)) return done(awaits_upgrade());
+Task<Seen<Allocator>> AllocationService::allocate(ShowId show, Allocator::Command command,
+                                                  TimeMs deadline) const {
+  if (!all_nodes_read_shows() || !all_nodes_read(command))
+    return answered<Seen<Allocator>>(awaits_upgrade());
   if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
     hold->live_orders_max = live_orders_max_;
     if (unpaid_places_max_ != 0 && all_nodes_read_release_0_4())
       hold->unpaid_places_max = unpaid_places_max_;
   }
-  queries_.door().ask<Allocator>({show}, std::move(command), {deadline, std::nullopt},
-                                 std::move(done));
+  return ask_aggregate<Allocator>(queries_.door(), {show}, std::move(command),
+                                  {deadline, std::nullopt});
 }
 
-void AllocationService::sold_out_among(std::vector<ShowId> shows,
-                                       Callback<std::vector<ShowId>> done) const {
-  if (shows.empty() || !all_nodes_read_release_0_4()) return done(std::vector<ShowId>{});
+Task<std::vector<ShowId>> AllocationService::sold_out_among(std::vector<ShowId> shows) const {
+  if (shows.empty() || !all_nodes_read_release_0_4())
+    return answered<std::vector<ShowId>>(std::vector<ShowId>{});
   std::sort(shows.begin(), shows.end());
-  run_list(queries_, queries_.runtime(), allocation_query::SoldOutShows{std::move(shows)},
-           rows_only(std::move(done)));
+  return rows_only(
+      read_list(queries_, queries_.runtime(), allocation_query::SoldOutShows{std::move(shows)}));
 }
 
-void AllocationService::resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(std::vector<TicketRow>{});
-  run_list(queries_, queries_.runtime(), allocation_query::Resales{id},
-           rows_only<TicketRow>(std::move(done)));
+Task<std::vector<TicketRow>> AllocationService::resales_of(ShowId id) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<std::vector<TicketRow>>(std::vector<TicketRow>{});
+  return rows_only(read_list(queries_, queries_.runtime(), allocation_query::Resales{id}));
 }
 
-void AllocationService::shows_awaited_by(UserId buyer, PageRequest page,
-                                         Callback<Page<ShowId>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<ShowId>{});
-  run_list(queries_, queries_.runtime(),
-           allocation_query::AwaitedShows{std::move(buyer), std::move(page)}, std::move(done));
+Task<Page<ShowId>> AllocationService::shows_awaited_by(UserId buyer, PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<ShowId>>(Page<ShowId>{});
+  return read_list(queries_, queries_.runtime(),
+                   allocation_query::AwaitedShows{std::move(buyer), std::move(page)});
 }
 
 }  // namespace usher

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
 namespace usher {
@@ -17,17 +17,16 @@ class AllocationService {
   AllocationService(RemoteQueries& queries, std::size_t live_orders_max,
                     std::size_t unpaid_places_max);
 
-  void allocate(ShowId show, Allocator::Command command, TimeMs deadline,
-                Callback<Seen<Allocator>> done) const;
+  Task<Seen<Allocator>> allocate(ShowId show, Allocator::Command command, TimeMs deadline) const;
 
   // These start no allocator, and find nothing below cluster version 13.
-  void sold_out_among(std::vector<ShowId> shows, Callback<std::vector<ShowId>> done) const;
+  Task<std::vector<ShowId>> sold_out_among(std::vector<ShowId> shows) const;
   // The tickets that their holders offer, by place.
   static constexpr std::size_t resales_max = 1'000;
-  void resales_of(ShowId id, Callback<std::vector<TicketRow>> done) const;
+  Task<std::vector<TicketRow>> resales_of(ShowId id) const;
   // The shows on whose waiting lists the buyer is. It scans all waiting lists, a part for each
   // page.
-  void shows_awaited_by(UserId buyer, PageRequest page, Callback<Page<ShowId>> done) const;
+  Task<Page<ShowId>> shows_awaited_by(UserId buyer, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

@@ -22,7 +22,8 @@ struct Run {
 };
 
 Task<bool> is_approved_as(Invocation call, UserId seller, std::string organizer) {
-  const auto approved = co_await require_approval(call, std::move(seller), std::move(organizer));
+  const auto approved =
+      co_await attempt(require_approval(call, std::move(seller), std::move(organizer)));
   if (!approved && !is(approved.error(), Rejection::seller_not_approved))
     co_return tl::unexpected{approved.error()};
   co_return approved.has_value();
@@ -32,19 +33,16 @@ Task<bool> is_approved_as(Invocation call, UserId seller, std::string organizer)
 Task<bool> may_publish(Invocation call, Seen<Show> date, std::string organizer) {
   const Show::State& show = *date.state;
   const auto status = co_await status_of_seller(call, show.seller);
-  if (!status) co_return tl::unexpected{status.error()};
-  if (*status != SellerStatus::active || show.was_published)
-    co_return *status == SellerStatus::active;
+  if (status != SellerStatus::active || show.was_published)
+    co_return status == SellerStatus::active;
   co_return co_await is_approved_as(call, show.seller, organizer);
 }
 
 Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
   const Show::State& model = run.production.state->show;
   if (run.plan_digest != model.plan.digest) {
-    auto bytes = co_await model_plan_bytes(call, run.id, model.plan);
-    if (!bytes) co_return tl::unexpected{bytes.error()};
+    run.plan_bytes = co_await model_plan_bytes(call, run.id, model.plan);
     run.plan_digest = model.plan.digest;
-    run.plan_bytes = *std::move(bytes);
   }
   const Show::StorePlanPiece head{model.seller, model.plan.digest, {}, 0, 0, {}};
   co_return co_await store_plan(call, change_show, show, head, run.plan_bytes,
@@ -55,32 +53,27 @@ Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
 Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date date) {
   const Production::State& state = *run.production.state;
   const Show::Command create = state.first_draft(run.id, date);
-  auto show = co_await change_show(call, date.show, create);
-  if (!show) co_return tl::unexpected{show.error()};
+  const auto show = co_await change_show(call, date.show, create);
   Show::Follow follow{state.revision, state.model(), date.move};
-  const std::string own = show->state->details.organizer;
-  const auto& origin = show->state->origin;
+  const std::string own = show.state->details.organizer;
+  const auto& origin = show.state->origin;
   const bool follows_name = origin && origin->model.details.organizer == own;
   const std::string organizer = follows_name ? follow.model.details.organizer : own;
   // The date may have been published by itself since the production was edited.
-  if (organizer != own && show->state->was_published) {
+  if (organizer != own && show.state->was_published) {
     const auto approved = co_await is_approved_as(call, state.show.seller, organizer);
-    if (!approved) co_return tl::unexpected{approved.error()};
-    if (!*approved) follow.model.details.organizer = own;
+    if (!approved) follow.model.details.organizer = own;
   }
   if (follow.move && follow.move->stage == Show::Stage::published &&
       follow.move->revision > date.revision) {
-    const auto allowed = co_await may_publish(call, *show, organizer);
-    if (!allowed) co_return tl::unexpected{allowed.error()};
-    if (!*allowed) follow.move.reset();
+    const auto allowed = co_await may_publish(call, show, organizer);
+    if (!allowed) follow.move.reset();
   }
-  if (show->state->takes_plan_of(follow.model)) show = co_await send_plan(call, run, date.show);
+  if (show.state->takes_plan_of(follow.model)) co_await send_plan(call, run, date.show);
   const Show::Command following = std::move(follow);
-  if (show) show = co_await change_show(call, date.show, following);
-  if (!show) co_return tl::unexpected{show.error()};
+  co_await change_show(call, date.show, following);
   const Production::Command finish = Production::FinishDate{date.show, state.revision};
-  co_return co_await task_of(call.market.productions, &ProductionService::ask, run.id, finish,
-                             call.ask_options());
+  co_return co_await call.market.productions.ask(run.id, finish, call.ask_options());
 }
 
 // It never fails, and answers with the latest state that it has seen.
@@ -89,7 +82,7 @@ Task<Seen<Production>> update_until(Invocation call, Run run, TimeMs until) {
        ++i) {
     const Production::Date date = run.production.state->dates[i];
     if (!run.production.state->is_behind(date)) continue;
-    const auto updated = co_await update_date(call, run, date);
+    const auto updated = co_await attempt(update_date(call, run, date));
     if (updated) run.production = *updated;
   }
   co_return run.production;
@@ -116,10 +109,8 @@ Task<Seen<Production>> change_production(Invocation call, ProductionId id,
                                          Production::Command command,
                                          std::optional<Version> if_version) {
   const AskOptions options{call.deadline(), if_version};
-  const auto changed = co_await task_of(call.market.productions, &ProductionService::ask, id,
-                                        std::move(command), options);
-  if (!changed) co_return changed;
-  const production_dates::Run run{id, *changed};
+  const auto changed = co_await call.market.productions.ask(id, std::move(command), options);
+  const production_dates::Run run{id, changed};
   co_return co_await production_dates::update_until(call, run, call.deadline());
 }
 
@@ -131,24 +122,20 @@ Task<Seen<Show>> change_model(Invocation call, ShowId id, Show::Command command)
   const ProductionId production{id.bytes()};
   const Production::Command change = Production::Change{std::move(command)};
   const auto changed = co_await change_production(call, production, change);
-  co_return changed.map(model_in);
+  co_return model_in(changed);
 }
 
 Task<Seen<Production>> update_dates(Invocation call, ProductionId id) {
-  const auto production =
-      co_await task_of(call.market.productions, &ProductionService::get, id, call.deadline());
-  if (!production) co_return production;
-  const production_dates::Run run{id, *production};
+  const auto production = co_await call.market.productions.get(id, call.deadline());
+  const production_dates::Run run{id, production};
   co_return co_await production_dates::update_until(call, run, std::numeric_limits<TimeMs>::max());
 }
 
 Task<std::string> model_plan_bytes(Invocation call, ProductionId id, Show::StoredPlan plan) {
   std::string bytes;
   for (const Version version : plan.pieces) {
-    const auto page =
-        co_await task_of(call.market.productions, &ProductionService::plan_piece, id, version);
-    if (!page) co_return tl::unexpected{page.error()};
-    for (const std::string& piece : page->rows) bytes += piece;
+    const auto page = co_await call.market.productions.plan_piece(id, version);
+    for (const std::string& piece : page.rows) bytes += piece;
   }
   co_return bytes;
 }

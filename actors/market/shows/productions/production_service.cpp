@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -58,29 +59,27 @@ ProductionService::ProductionService(RemoteQueries& queries) : queries_(queries)
   define_lists<production_query::OfSeller, production_query::PlanPiece>(queries, queries.runtime());
 }
 
-void ProductionService::ask(ProductionId id, Production::Command command, AskOptions options,
-                            Callback<Seen<Production>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
-  queries_.door().ask<Production>(id, std::move(command), options, std::move(done));
+Task<Seen<Production>> ProductionService::ask(ProductionId id, Production::Command command,
+                                              AskOptions options) const {
+  if (!all_nodes_read_release_0_4()) return answered<Seen<Production>>(awaits_upgrade());
+  return ask_aggregate<Production>(queries_.door(), id, std::move(command), options);
 }
 
-void ProductionService::get(ProductionId id, TimeMs deadline,
-                            Callback<Seen<Production>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(rejected_as(Rejection::not_found));
-  queries_.door().get<Production>(id, deadline, std::move(done));
+Task<Seen<Production>> ProductionService::get(ProductionId id, TimeMs deadline) const {
+  if (!all_nodes_read_release_0_4())
+    return answered<Seen<Production>>(rejected_as(Rejection::not_found));
+  return read_aggregate<Production>(queries_.door(), id, deadline);
 }
 
-void ProductionService::productions_of(UserId seller, PageRequest page,
-                                       Callback<Page<ProductionRow>> done) const {
-  if (!all_nodes_read_release_0_4()) return done(Page<ProductionRow>{});
+Task<Page<ProductionRow>> ProductionService::productions_of(UserId seller, PageRequest page) const {
+  if (!all_nodes_read_release_0_4()) return answered<Page<ProductionRow>>(Page<ProductionRow>{});
   page.limit = std::min(page.limit, production_query::OfSeller::rows_max);
-  run_list(queries_, queries_.runtime(),
-           production_query::OfSeller{std::move(seller), std::move(page)}, std::move(done));
+  return read_list(queries_, queries_.runtime(),
+                   production_query::OfSeller{std::move(seller), std::move(page)});
 }
 
-void ProductionService::plan_piece(ProductionId id, Version version,
-                                   Callback<Page<std::string>> done) const {
-  run_list(queries_, queries_.runtime(), production_query::PlanPiece{id, version}, std::move(done));
+Task<Page<std::string>> ProductionService::plan_piece(ProductionId id, Version version) const {
+  return read_list(queries_, queries_.runtime(), production_query::PlanPiece{id, version});
 }
 
 }  // namespace usher

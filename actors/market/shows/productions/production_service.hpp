@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "actors/market/core/answers.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/production.hpp"
 
 namespace usher {
@@ -17,13 +17,13 @@ class ProductionService {
   explicit ProductionService(RemoteQueries& queries);
 
   // Use change_production() of dates.hpp instead, which also updates the dates.
-  void ask(ProductionId id, Production::Command command, AskOptions options,
-           Callback<Seen<Production>> done) const;
-  void get(ProductionId id, TimeMs deadline, Callback<Seen<Production>> done) const;
+  Task<Seen<Production>> ask(ProductionId id, Production::Command command,
+                             AskOptions options) const;
+  Task<Seen<Production>> get(ProductionId id, TimeMs deadline) const;
   // Newest first.
-  void productions_of(UserId seller, PageRequest page, Callback<Page<ProductionRow>> done) const;
+  Task<Page<ProductionRow>> productions_of(UserId seller, PageRequest page) const;
   // One row, with the bytes of that event.
-  void plan_piece(ProductionId id, Version version, Callback<Page<std::string>> done) const;
+  Task<Page<std::string>> plan_piece(ProductionId id, Version version) const;
 
  private:
   RemoteQueries& queries_;

@@ -1,12 +1,12 @@
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/shows/waiting_room/room_host.hpp"
-#include "actors/runtime/door.hpp"
 
 namespace usher {
 
@@ -34,56 +34,45 @@ struct WaitingRooms::Visited {
   std::uint64_t visitor = 0;
 };
 
-void WaitingRooms::ask(RoomId id, WaitingRoom::Visit command, AskOptions options,
-                       Callback<Seen<WaitingRoom>> done) const {
-  door_.ask<WaitingRoom>(id, command, options, std::move(done));
-}
-
 auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
                          std::string token) const -> Task<Visited> {
-  const auto show =
-      co_await task_of(call.market.shows, &ShowService::get_recent, id, call.deadline());
-  if (!show) co_return tl::unexpected{show.error()};
-  Visited visited{show->state};
+  const auto show = co_await call.market.shows.get_recent(id, call.deadline());
+  Visited visited{show.state};
   const TimeMs now = call.market.now();
-  if (show->state->is_taken_down) co_return rejected_as(Rejection::not_found);
-  const bool is_draft = !show->state->was_published;
-  if (is_draft && !may(call.caller, Action::view_draft, show->state->seller))
+  if (show.state->is_taken_down) co_return rejected_as(Rejection::not_found);
+  const bool is_draft = !show.state->was_published;
+  if (is_draft && !may(call.caller, Action::view_draft, show.state->seller))
     co_return rejected_as(Rejection::not_found);
-  if (show->state->details.needs_account && is_visitor(call.user()))
+  if (show.state->details.needs_account && is_visitor(call.user()))
     co_return rejected_as(Rejection::account_required);
-  if (!has_room(*show->state, now)) co_return visited;
+  if (!has_room(*show.state, now)) co_return visited;
   if (is_draft) co_return rejected_as(Rejection::not_found);
 
   const RoomId room{id.bytes()};
   visited.visitor = visitor_id(options_.token_key, room, call.user());
-  WaitingRoom::Visit command{action, visited.visitor, {}, rules_of(options_.rules, *show->state)};
+  WaitingRoom::Visit command{action, visited.visitor, {}, rules_of(options_.rules, *show.state)};
   if (!token.empty())
     command.claimed = read_place_token(options_.token_key, command.visitor, token, now);
-  const auto reply = co_await task_of(*this, &WaitingRooms::ask, room, command, call.ask_options());
-  if (!reply) co_return tl::unexpected{reply.error()};
-  visited.room = reply->state;
+  const auto reply = co_await ask_aggregate<WaitingRoom>(door_, room, command, call.ask_options());
+  visited.room = reply.state;
   co_return visited;
 }
 
 Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Action action,
                                     std::string token) const {
   const auto visited = co_await enter(call, id, action, std::move(token));
-  if (!visited) co_return tl::unexpected{visited.error()};
-  RoomVisit result{visited->room, {}};
+  RoomVisit result{visited.room, {}};
   if (result.room && result.room->place.stage != WaitingRoom::Stage::outside)
     result.token =
-        place_token(options_.token_key, visited->visitor, result.room->place, call.market.now());
+        place_token(options_.token_key, visited.visitor, result.room->place, call.market.now());
   co_return result;
 }
 
-Task<std::monostate> WaitingRooms::require_admission(Invocation call, ShowId id,
-                                                     std::string token) const {
+Task<> WaitingRooms::require_admission(Invocation call, ShowId id, std::string token) const {
   const auto visited = co_await enter(call, id, WaitingRoom::Action::check, std::move(token));
-  if (!visited) co_return tl::unexpected{visited.error()};
-  if (!visited->room || visited->room->place.may_order()) co_return std::monostate{};
+  if (!visited.room || visited.room->place.may_order()) co_return {};
   std::string message = "This show has a waiting room. Join its queue and wait for your turn";
-  const Show::Details& details = visited->show->details;
+  const Show::Details& details = visited.show->details;
   if (call.market.now() < details.sale_opens_at.value_or(0))
     message += ". The sale opens on " + readable_time(*details.sale_opens_at, details.time_zone);
   co_return rejected_as(Rejection::waiting_room, std::move(message));
@@ -91,7 +80,7 @@ Task<std::monostate> WaitingRooms::require_admission(Invocation call, ShowId id,
 
 // If this is lost, the slot is freed when the user stops polling.
 void WaitingRooms::note_order_placed(const Invocation& call, ShowId id) const {
-  enter(call, id, WaitingRoom::Action::finish, {})([](const Answered<Visited>&) {});
+  enter(call, id, WaitingRoom::Action::finish, {}).start([](const Answered<Visited>&) {});
 }
 
 }  // namespace usher

@@ -32,7 +32,7 @@ class WaitingRooms {
   Task<RoomVisit> visit(Invocation call, ShowId id, WaitingRoom::Action action,
                         std::string token) const;
   // Rejected as waiting_room if the show has a room that has not admitted the caller.
-  Task<std::monostate> require_admission(Invocation call, ShowId id, std::string token) const;
+  Task<> require_admission(Invocation call, ShowId id, std::string token) const;
   // Gives the caller's slot to the next visitor. The caller may order until the admission expires.
   void note_order_placed(const Invocation& call, ShowId id) const;
 
@@ -40,8 +40,6 @@ class WaitingRooms {
   struct Visited;
   Task<Visited> enter(Invocation call, ShowId id, WaitingRoom::Action action,
                       std::string token) const;
-  void ask(RoomId id, WaitingRoom::Visit command, AskOptions options,
-           Callback<Seen<WaitingRoom>> done) const;
 
   Door& door_;
   const WaitingRoomOptions options_;

@@ -1,0 +1,39 @@
+// The commands and reads of the runtime's Door as tasks, for the services. The door must outlive
+// them.
+#pragma once
+
+#include <utility>
+
+#include "actors/market/core/task.hpp"
+#include "actors/runtime/door.hpp"
+
+namespace usher {
+
+template <class A>
+Task<Seen<A>> ask_aggregate(Door& door, typename A::Key key, typename A::Command command,
+                            AskOptions options) {
+  return from_callback<Seen<A>>([&door, key = std::move(key), command = std::move(command),
+                                 options](Callback<Seen<A>> done) mutable {
+    door.ask<A>(std::move(key), std::move(command), options, std::move(done));
+  });
+}
+
+template <class A>
+Task<Seen<A>> read_aggregate(Door& door, typename A::Key key, TimeMs deadline) {
+  return from_callback<Seen<A>>(
+      [&door, key = std::move(key), deadline](Callback<Seen<A>> done) mutable {
+        door.get<A>(std::move(key), deadline, std::move(done));
+      });
+}
+
+// The answer may lack what was committed within the last `lag_ms_max`.
+template <class A>
+Task<Seen<A>> read_recent_aggregate(Door& door, typename A::Key key, DurationMs lag_ms_max,
+                                    TimeMs deadline) {
+  return from_callback<Seen<A>>(
+      [&door, key = std::move(key), lag_ms_max, deadline](Callback<Seen<A>> done) mutable {
+        door.get_recent<A>(std::move(key), lag_ms_max, deadline, std::move(done));
+      });
+}
+
+}  // namespace usher

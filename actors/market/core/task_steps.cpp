@@ -1,0 +1,34 @@
+#include "actors/market/core/task_steps.hpp"
+
+#include <exception>
+
+#include "actors/runtime/failures.hpp"
+#include "base/invariant.hpp"
+#include "base/log/log.hpp"
+
+namespace usher {
+
+Refusal TaskErrors<Refusal>::from_exception() {
+  log::error("a use case failed", {{"why", words_of(std::current_exception())}});
+  return failed_with(Failure::unknown).value();
+}
+
+namespace task_detail {
+
+void note_repeated_answer() {
+  ++repeated_answers;
+  log::error("a service answered twice");
+}
+
+void Chain::continue_at_home(const std::shared_ptr<Chain>&, Step* step) {
+  INVARIANT(!step->runs_at_home);
+}
+
+void drive(const std::shared_ptr<Chain>& chain, Step* step, bool is_home) {
+  const Tracing tracing{chain->trace};
+  while (step && (is_home || !step->runs_at_home)) step = step->run(chain);
+  if (step) chain->continue_at_home(chain, step);
+}
+
+}  // namespace task_detail
+}  // namespace usher
