@@ -1,15 +1,16 @@
-// Keeps the whole cluster within the gateway's rate limits.
+// Keeps the whole cluster within the gateway's rate limits, of each endpoint and of the account.
 //
-// Every node holds a copy of the same leaky buckets (GCRA), one per endpoint and one for the
-// account, and announces each call to the others. Announcements take time, so a node also spaces
-// its own calls to its share: an equal part of the rate, or all that the others left unused in the
-// last second. A lost announcement costs at most a 429. Thread-safe; reads no clock.
+// A node that makes calls reports its demand to the others, at most once a second. Every node
+// divides each rate among the reported demands in the same way (max-min fairness), and spaces its
+// own calls to its share with a leaky bucket (GCRA). A late or lost report costs at most a 429.
+// Thread-safe; reads no clock.
 #pragma once
 
 #include <array>
 #include <chrono>
-#include <deque>
+#include <cstdint>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -31,7 +32,10 @@ class GatewayPacer {
 
   static constexpr std::int64_t used_percent = 94;  // the rest absorbs jitter
   static constexpr std::chrono::milliseconds back_off_time{250};
+  static constexpr std::chrono::milliseconds report_interval{1'000};
+  static constexpr std::chrono::milliseconds report_lifetime{1'500};
 
+  // `announce` sends a report to all other nodes.
   explicit GatewayPacer(GatewayRates rates, std::uint8_t node = 1, Announce announce = {});
 
   // The earliest time for the next call.
@@ -40,36 +44,41 @@ class GatewayPacer {
   void note_call(GatewayEndpoint endpoint, std::uint8_t requests, Instant now);
   // After a 429.
   void back_off(GatewayEndpoint endpoint, Instant now);
-  // Returns false if the message is not an announcement.
+  // Returns false if the message is not another node's report.
   bool hear(std::string_view message, Instant now);
 
  private:
-  struct HeardCall {
-    Instant at;
-    std::uint8_t node = 0;
-    std::uint8_t requests = 0;
-  };
-  struct Bucket {
-    std::int64_t rate = 0;
-    Instant empty_at = {};      // by all nodes' calls
-    Instant own_empty_at = {};  // by this node's calls, at its share
-    Instant paused_until = {};
-    std::deque<HeardCall> heard = {};  // in the last second
+  // There is one limit for each endpoint, and then the account's.
+  static constexpr std::size_t account = gateway_endpoint_count, limit_count = account + 1;
 
-    [[nodiscard]] Instant::duration interval() const;
-    [[nodiscard]] std::int64_t other_nodes() const;
-    [[nodiscard]] Instant::duration own_interval() const;
+  struct Bucket {
+    std::int64_t rate = 0;  // of the whole cluster, per second; 0: no limit
+    Instant empty_at = {};
+    Instant paused_until = {};
+    // Since this node's last report: its requests, and the time that they take at its share.
+    std::int64_t requests = 0;
+    Instant::duration busy = {};
+
     [[nodiscard]] Instant ready_at() const;
-    void add(std::uint8_t requests, Instant now);
-    void add_own(std::uint8_t requests, Instant now);
-    void add_heard(const HeardCall& call);
+    [[nodiscard]] std::uint16_t demand_after(Instant::duration elapsed) const;
+    [[nodiscard]] std::uint16_t demand_on_waking() const;
   };
+  struct Report {
+    Instant at = {};
+    std::array<std::uint16_t, limit_count> demands = {};  // requests per second
+    bool follows_idleness = false;                        // known only of this node
+  };
+
+  [[nodiscard]] std::string new_report(Instant now, bool follows_idleness);
+  [[nodiscard]] double own_share(std::size_t limit, Instant now) const;
+  void space_after(std::size_t limit, std::uint8_t requests, Instant now);
+  void make_up_for_start(Instant now);
 
   std::uint8_t node_;
   Announce announce_;
-  mutable std::mutex mutex_;
-  std::array<Bucket, gateway_endpoint_count> endpoints_;
-  Bucket account_;
+  mutable std::mutex mutex_;  // guards the buckets and the reports
+  std::array<Bucket, limit_count> buckets_;
+  std::map<std::uint8_t, Report> reports_;  // the last of each node, also of this one
 };
 
 }  // namespace usher
