@@ -8385,7 +8385,7 @@ components:
             - {$ref: '#/components/schemas/CurrentUser'}
             - {type: 'null'}
         tickets:
-          description: 'The first page of `GET /api/tickets?limit=24&sort=-created`; null: ask for it.'
+          description: 'The first page of `GET /api/tickets?limit=24&sort=-created`, on the pages that list tickets; null: ask for it.'
           oneOf:
             - type: object
               required: [rows, next]

@@ -1,6 +1,7 @@
 #include "http/routes/page.hpp"
 
 #include <filesystem>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -40,6 +41,19 @@ std::string preload_of_poster(std::string_view state) {
   state.remove_prefix(at + field.size());
   return R"(<link rel="preload" as="image" fetchpriority="high" href=")" +
          escaped_for_html(state.substr(0, state.find('"'))) + "\">";
+}
+
+// The list asks every shard, so only the pages that show it get it. nullopt also if it cannot be
+// read.
+RouteTask<std::optional<Page<TicketRow>>> first_tickets(Context& context, const Request& request) {
+  if (!is_front_page(request)) co_return std::nullopt;
+  TicketSearch search{.sort = TicketSort::newest, .text = {}, .page = {}};
+  search.page.limit = context.options.pages.first_page_rows;
+  // Whoever asks for the page again and again waits for himself.
+  search.page.client = client_key(request.client);
+  auto page = co_await attempt(context.market.tickets.tickets_for_sale(std::move(search)));
+  if (!page) co_return std::nullopt;
+  co_return std::optional{*std::move(page)};
 }
 
 // A free coroutine: what a lambda captures would not outlive its first suspension safely.
@@ -116,13 +130,9 @@ const std::vector<std::string>& page_paths() {
 }
 
 RouteTask<std::string> page_state(Context& context, const Request& request) {
-  TicketSearch search{.sort = TicketSort::newest, .text = {}, .page = {}};
-  search.page.limit = context.options.pages.first_page_rows;
-  // Whoever asks for the page again and again waits for himself.
-  search.page.client = client_key(request.client);
   Request asked;  // what the page goes on with
   asked.query = {{"sort", "-created"}};
-  const auto page = co_await attempt(context.market.tickets.tickets_for_sale(std::move(search)));
+  const auto page = co_await first_tickets(context, request);
 
   // When nobody knows who asks, the page says nothing of it, and finds out with its first request.
   const auto session = co_await attempt(current_session(context, request));

@@ -28,8 +28,8 @@ namespace usher::http {
 
 // A JSON document for the page's <script type="application/json" id="initial-state">, so that the
 // first view needs no request: {"currentUser","tickets":{"rows","next"}|null,"config",
-// "serverTime"} (docs/openapi.yaml: InitialState). `tickets` is null when they could not be read:
-// the page asks again by itself.
+// "serverTime"} (docs/openapi.yaml: InitialState). `tickets` is null on pages that do not list
+// them, and when they could not be read: the page asks by itself.
 RouteTask<std::string> page_state(Context& context, const Request& request);
 
 }  // namespace usher::http

@@ -239,10 +239,25 @@ TEST_CASE("routes without a signing key do not start") {
   CHECK_THROWS_AS(http::add_routes(router, market, {}, {}), std::logic_error);
 }
 
+static http::Request page_at(std::string path) {
+  http::Request request;
+  request.path = std::move(path);
+  return request;
+}
+
+TEST_CASE("a page that lists no tickets does not read them") {
+  ApiClient api;
+  api.offer("ada", "Ticket");
+  http::Request request = page_at("/orders");
+  request.client = api.client_address;
+  CHECK(Json::parse(run(http::page_state(*api.context, request))).at("tickets").is_null());
+  CHECK(api.market.list_client.empty());
+}
+
 TEST_CASE("the page starts with what its first requests would bring") {
   ApiClient api;
   for (int i = 0; i < 25; ++i) api.offer("ada", "Ticket " + std::to_string(i));
-  http::Request request;
+  http::Request request = page_at("/");
   request.headers.entries = {api.as("bob")};
   const auto text = run(http::page_state(*api.context, request));
   const auto state = Json::parse(text);
@@ -259,7 +274,7 @@ TEST_CASE("the page starts with what its first requests would bring") {
 // Clients take turns at the lists: whoever asks in nobody's name shares one place with all others.
 TEST_CASE("the tickets on the page are read in the name of whoever asks for it") {
   ApiClient api;
-  http::Request request;
+  http::Request request = page_at("/");
   request.client = api.client_address;
   run(http::page_state(*api.context, request));
   const auto on_page = api.market.list_client;
@@ -272,7 +287,7 @@ TEST_CASE("no title can end the script element that holds the page's state") {
   ApiClient api;
   const std::string title = "</script><script>alert(1)</script><!--";
   api.offer("ada", title);
-  const auto text = run(http::page_state(*api.context, {}));
+  const auto text = run(http::page_state(*api.context, page_at("/")));
   CHECK(text.find('<') == std::string::npos);
   CHECK(Json::parse(text).at("tickets").at("rows")[0].at("title") == title);
   CHECK(Json::parse(text).at("currentUser").is_null());
@@ -336,7 +351,7 @@ TEST_CASE("whoever runs no script is told what a ticket's address is about") {
 TEST_CASE("the page starts without tickets when they cannot be read") {
   ApiClient api;
   api.market.refuse_next = Refusal{Failure::overloaded, 0, {}};
-  CHECK(Json::parse(run(http::page_state(*api.context, {}))).at("tickets").is_null());
+  CHECK(Json::parse(run(http::page_state(*api.context, page_at("/")))).at("tickets").is_null());
 }
 
 TEST_CASE("errors have a code beside their message, but for clients of the course's services") {

@@ -50,7 +50,9 @@ test('every address is a plain link: the page comes with its first state', async
       config: { currency: 'usd', gateway: 'sandbox', orderLifetimeMs: 900_000 },
       serverTime: expect.stringMatching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/) as string,
     });
-    expect((state as { tickets: { rows: object[] } }).tickets.rows.length).toBeGreaterThan(0);
+    const { tickets } = state as { tickets: { rows: object[] } | null };
+    if (['/', '/shows'].includes(new URL(path, house.url).pathname)) expect(tickets?.rows.length).toBeGreaterThan(0);
+    else expect([path, tickets]).toEqual([path, null]);
   }
 });
 

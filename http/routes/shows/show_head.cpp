@@ -71,7 +71,7 @@ RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request
     first.name = show ? "show" : "production";
     const PlanOwner& owner = show ? of_show : of_production;
     first.json = co_await show_pages::json_from(owner, context, request, *id);
-  } else if (request.path == "/" || request.path == "/shows") {
+  } else if (is_front_page(request)) {
     first.name = "shows";
     first.json = co_await first_posters_json(context, request);
   }

@@ -19,6 +19,11 @@ struct ShowHead {
 // now.
 RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request);
 
+// Whether the request is for the page that lists the shows and the tickets for sale.
+[[nodiscard]] inline bool is_front_page(const Request& request) {
+  return request.path == "/" || request.path == "/shows";
+}
+
 // A field of the page's initial state.
 struct FirstShows {
   std::string name;

@@ -6122,7 +6122,7 @@ export interface components {
         InitialState: {
             /** @description The signed-in user. If absent, the server could not determine it and the client must request it. */
             currentUser?: components["schemas"]["CurrentUser"] | null;
-            /** @description The first page of `GET /api/tickets?limit=24&sort=-created`; null: ask for it. */
+            /** @description The first page of `GET /api/tickets?limit=24&sort=-created`, on the pages that list tickets; null: ask for it. */
             tickets: {
                 rows: components["schemas"]["Ticket"][];
                 /** @description The cursor for `after`, when there may be more. */
