@@ -39,6 +39,17 @@ TEST_CASE("a signature is valid only within the tolerance, in both directions") 
   CHECK_FALSE(verifies("t=1,v1=" + mac, "{}", -300'000));
 }
 
+TEST_CASE("an event names the order if its object's metadata does") {
+  const std::string id(24, 'b'), metadata = R"("metadata":{"order":")" + id + R"("}})";
+  CHECK(hint("payment_intent.succeeded", R"({"id":"pi_1",)" + metadata).order.value().hex() == id);
+  CHECK(hint("charge.refunded", R"({"id":"ch_1","payment_intent":"pi_1",)" + metadata)
+            .order.value()
+            .hex() == id);
+  CHECK_FALSE(hint("charge.dispute.closed", R"({"id":"du_1"})").order.has_value());
+  CHECK_FALSE(
+      hint("charge.refunded", R"({"id":"ch_1","metadata":{"order":"17"}})").order.has_value());
+}
+
 TEST_CASE("an event names the payment to read again") {
   const std::string id(24, 'a'), metadata = R"("metadata":{"payment":")" + id + R"("}})";
   CHECK(hint("payment_intent.succeeded", R"({"id":"pi_1",)" + metadata).reference == "pi_1");

@@ -36,7 +36,7 @@ class UnavailablePayments final : public PaymentService {
   Task<Seen<Order>> sync(PaymentLocation, SyncTopic, TimeMs) override {
     return unavailable<Seen<Order>>();
   }
-  Task<PaymentLocation> locate(std::string, TimeMs) override {
+  Task<PaymentLocation> locate(std::string, std::optional<OrderId>, TimeMs) override {
     return unavailable<PaymentLocation>();
   }
   Task<Page<OrderRow>> sales_of(UserId, PageRequest) override {

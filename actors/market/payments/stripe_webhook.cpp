@@ -85,14 +85,15 @@ tl::expected<WebhookHint, std::string> parse_event(std::string_view body) {
   const Json& object = at_path(event, {"data", "object"});
   const auto id = id_at(object, "id");
   if (id.empty()) return Invalid{"The event has no valid data.object.id"};
+  const auto order = OrderId::parse(metadata_at(object, "order"));
   for (const char* parent : {"payment_intent", "charge"})
     if (auto reference = id_at(object, parent); !reference.empty())
-      return WebhookHint{*topic, std::move(reference)};
+      return WebhookHint{*topic, std::move(reference), order};
   // The id of a charge that completed late is not in the journal yet.
   if (type == "charge.succeeded")
     if (const auto payment = PaymentId::parse(metadata_at(object, "payment")))
-      return WebhookHint{*topic, payment->hex()};
-  return WebhookHint{*topic, id};
+      return WebhookHint{*topic, payment->hex(), order};
+  return WebhookHint{*topic, id, order};
 }
 
 }  // namespace usher::stripe

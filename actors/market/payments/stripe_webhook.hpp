@@ -2,6 +2,7 @@
 // duplicates and their order do not matter.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -20,6 +21,7 @@ namespace usher::stripe {
 struct WebhookHint {
   SyncTopic topic = SyncTopic::payment;
   std::string reference = {};  // for PaymentService::locate; empty: the event needs no action
+  std::optional<OrderId> order = {};  // as the object's metadata says; a dispute has none
 };
 [[nodiscard]] tl::expected<WebhookHint, std::string> parse_event(std::string_view body);
 

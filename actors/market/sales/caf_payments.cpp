@@ -242,10 +242,22 @@ Task<Seen<Order>> CafPayments::call_and_record(Order::GatewayCall call, TimeMs d
   co_return co_await await_gateway(call.order, observe, payment, seen, kept.seen_at(market_.now()));
 }
 
-Task<PaymentLocation> CafPayments::locate(std::string reference, TimeMs deadline) {
-  const order_query::OrderByReference query{reference, deadline};
+Task<PaymentLocation> CafPayments::locate(std::string reference,
+                                          std::optional<OrderId> likely_order, TimeMs deadline) {
+  const KeptDeadline kept{deadline, market_.now()};
+  if (likely_order) {
+    const auto order =
+        co_await attempt(read_aggregate<Order>(queries_.door(), *likely_order, deadline));
+    if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
+    if (const auto payment = order ? payment_with(*order->state, reference) : std::nullopt)
+      co_return PaymentLocation{*likely_order, *payment};
+  }
+  const order_query::OrderByReference query{reference, kept.seen_at(market_.now())};
   const auto found = co_await read_list(queries_, readers_, query);
-  co_return locate_payment(found, reference);
+  for (const OrderRow& row : found.rows)
+    if (const auto payment = payment_with(row.state, reference))
+      co_return PaymentLocation{row.id, *payment};
+  co_return rejected_as(Rejection::not_found);
 }
 
 Task<Page<OrderRow>> CafPayments::sales_of(UserId seller, PageRequest page) {

@@ -37,7 +37,8 @@ class CafPayments final : public PaymentService {
 
   Task<Seen<Order>> refund(OrderId order, RefundRequest request, TimeMs deadline) override;
   Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) override;
-  Task<PaymentLocation> locate(std::string reference, TimeMs deadline) override;
+  Task<PaymentLocation> locate(std::string reference, std::optional<OrderId> likely_order,
+                               TimeMs deadline) override;
   Task<Page<OrderRow>> sales_of(UserId seller, PageRequest page) override;
   Task<Page<OrderRow>> all_orders(PageRequest page) override;
   Task<PayoutAccount> payout_account(UserId seller, TimeMs deadline) override;

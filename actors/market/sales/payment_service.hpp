@@ -47,8 +47,9 @@ class PaymentService {
   virtual Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) = 0;
 
   // By intent id, charge id or payment id (hex); otherwise not_found. Finds only payments with
-  // recorded terms.
-  virtual Task<PaymentLocation> locate(std::string reference, TimeMs deadline) = 0;
+  // recorded terms. It asks every shard, unless `likely_order` has the payment.
+  virtual Task<PaymentLocation> locate(std::string reference, std::optional<OrderId> likely_order,
+                                       TimeMs deadline) = 0;
 
   // A seller's paid orders, refunded ones included, newest ticket first. `page.limit` counts the
   // tickets examined, so a page may have any number of rows.

@@ -65,15 +65,13 @@ Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                      scan);
 }
 
-Answered<PaymentLocation> locate_payment(const Page<OrderRow>& found,
-                                         const std::string& reference) {
-  for (const OrderRow& row : found.rows)
-    for (const Order::Payment& payment : row.state.payments) {
-      const auto references = references_of(payment);
-      if (std::find(references.begin(), references.end(), reference) != references.end())
-        return PaymentLocation{row.id, payment.id};
-    }
-  return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
+std::optional<PaymentId> payment_with(const Order::State& order, const std::string& reference) {
+  for (const Order::Payment& payment : order.payments) {
+    const auto references = references_of(payment);
+    if (std::find(references.begin(), references.end(), reference) != references.end())
+      return payment.id;
+  }
+  return std::nullopt;
 }
 
 Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,

@@ -14,9 +14,9 @@ namespace usher {
 [[nodiscard]] Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                                                                const std::string& reference,
                                                                const ShardScan& scan = {});
-// The payment with that reference among the orders found. Pure.
-[[nodiscard]] Answered<PaymentLocation> locate_payment(const Page<OrderRow>& found,
-                                                       const std::string& reference);
+// The order's payment with that reference. Pure.
+[[nodiscard]] std::optional<PaymentId> payment_with(const Order::State& order,
+                                                    const std::string& reference);
 [[nodiscard]] Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,
                                                      const PageRequest& request,
                                                      const ShardScan& scan = {});

@@ -38,8 +38,8 @@ Reply post_stripe_event(Context& context, const Request& request) {
   if (!hint) co_return event_rejected(context, code::invalid_event, hint.error());
   if (hint->reference.empty()) co_return event_received(context);
 
-  const auto payment =
-      co_await attempt(context.market.payments.locate(hint->reference, context.deadline()));
+  const auto payment = co_await attempt(
+      context.market.payments.locate(hint->reference, hint->order, context.deadline()));
   // Charges made by earlier releases have no intent and no index entry. Reconciliation finds them.
   if (!payment && is(payment.error(), Rejection::not_found) && hint->topic != SyncTopic::payment &&
       !hint->reference.starts_with("pi_") && context.services.reconciler)

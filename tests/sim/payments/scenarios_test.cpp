@@ -81,6 +81,24 @@ TEST_CASE_FIXTURE(Shop, "a payment takes two calls, and its repeated webhooks no
 }
 
 TEST_CASE_FIXTURE(Shop,
+                  "a webhook finds its payment whether it names the right order, another or none") {
+  open();
+  REQUIRE(pay("pm_visa"));
+  const PaymentLocation paid = at;
+  const std::string intent = entry().intent.id;
+  place_order(list_ticket(price));
+  const OrderId unknown = market().ids.new_order_id(paid.order.slot());
+  for (const auto& named :
+       std::vector<std::optional<OrderId>>{paid.order, at.order, unknown, std::nullopt}) {
+    const PaymentLocation found = await(payments().locate(intent, named, deadline())).value();
+    CHECK(found.order.hex() == paid.order.hex());
+    CHECK(found.payment.hex() == paid.payment.hex());
+  }
+  const auto foreign = await(payments().locate("pi_of_another_shop", paid.order, deadline()));
+  CHECK((!foreign && is(foreign.error(), Rejection::not_found)));
+}
+
+TEST_CASE_FIXTURE(Shop,
                   "an abandoned challenge holds the ticket for a bounded time, across a restart") {
   open();
   REQUIRE(pay("pm_challenge").value().state->challenged_payment());

@@ -136,7 +136,7 @@ struct QueriedShop : ShopCluster {
     all["tokens"] = pages<TokenRow>(std::bind_front(&SubscriptionDoor::tokens, &services()));
     all["subscriptions"] = one(services().subscriptions({}));
     all["log ends"] = one(services().end_of_log());
-    all["payment"] = one(money.locate(last.payment.hex(), deadline()));
+    all["payment"] = one(money.locate(last.payment.hex(), std::nullopt, deadline()));
     return all;
   }
   Answers everything() {

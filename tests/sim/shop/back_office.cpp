@@ -39,8 +39,8 @@ Story deliver_webhook(Shop& shop) {
   std::swap(webhooks[shop.dice.below(webhooks.size())], webhooks.back());
   const Bank::Webhook webhook = webhooks.back();
   if (!shop.dice.one_in(4)) webhooks.pop_back();
-  co_await attempt(
-      shop.client.call(the_operator, request::webhook, webhook.reference, webhook.topic));
+  co_await attempt(shop.client.call(the_operator, request::webhook, webhook.reference,
+                                    webhook.topic, std::nullopt));
   co_return Done{};
 }
 

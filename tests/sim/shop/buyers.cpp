@@ -43,7 +43,8 @@ Story meet_challenge(Shop& shop, Sale& sale, PaymentId payment) {
   if (choice == 2) co_return co_await cancel(shop, sale);
   const std::string reference = payment.hex();
   if (shop.dice.one_in(2))
-    co_await attempt(shop.client.call(sale.buyer, request::webhook, reference, SyncTopic::payment));
+    co_await attempt(
+        shop.client.call(sale.buyer, request::webhook, reference, SyncTopic::payment, sale.id));
   co_return Done{};
 }
 

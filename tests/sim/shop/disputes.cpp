@@ -79,8 +79,8 @@ const Dispute* latest_dispute(const Shop& shop, const Sale& sale) {
 // The webhook is repeated until it is acknowledged. Without webhooks, reconciliation does this.
 Story tell_shop(Shop& shop, Sale& sale, SyncTopic topic) {
   const std::string charge = shop.bank.ledger.at(sale.payment.value()).intent.charge;
-  const auto told =
-      co_await attempt(shop.client.call(the_operator, request::webhook, charge, topic));
+  const auto told = co_await attempt(
+      shop.client.call(the_operator, request::webhook, charge, topic, std::nullopt));
   shop.expect(told.has_value(), "webhooks", "the shop rejected news of order " + sale.id.hex());
   co_return Done{};
 }

@@ -84,8 +84,9 @@ Task<Seen<Order>> change_order(Invocation call, OrderId order, Order::Command co
   return call.market.orders.ask(order, command, call.ask_options());
 }
 
-Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topic) {
-  const auto found = co_await call.market.payments.locate(reference, call.deadline());
+Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topic,
+                          std::optional<OrderId> order) {
+  const auto found = co_await call.market.payments.locate(reference, order, call.deadline());
   co_return co_await sync_order(call, found, topic);
 }
 

@@ -32,7 +32,8 @@ Task<PlacedOrder> order(Invocation call, OrderRequest wanted, DurationMs hold_ms
 Task<PlacedOrder> sell(Invocation call, OrderRequest wanted, AtCounter counter, OnceKey key);
 Task<Seen<Order>> read_order(Invocation call, OrderId order);
 Task<Seen<Order>> change_order(Invocation call, OrderId order, Order::Command command);
-Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topic);
+Task<Seen<Order>> webhook(Invocation call, std::string reference, SyncTopic topic,
+                          std::optional<OrderId> order);
 Task<Page<OrderRow>> all_orders(Invocation call);
 Task<Page<OrderRow>> money_list(Invocation call, MoneyList list);
 
