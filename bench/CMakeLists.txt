@@ -47,7 +47,7 @@ if(PYTHON3)
     set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4 LABELS long)
   endforeach()
   if(TARGET usher_raft)
-    foreach(bench IN ITEMS on_sale show_orders headline expiry footprint scale_out)
+    foreach(bench IN ITEMS on_sale show_orders headline expiry footprint scale_out cost)
       usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900 LABEL long
         ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
              --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)

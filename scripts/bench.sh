@@ -44,6 +44,11 @@ bench() {  # [SCENARIO] [its arguments]
         build_web
         targets=(--target usher usher_visitors)
         ;;
+      cost)
+        need_node
+        build_web
+        targets=(--target usher)
+        ;;
       season) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
     esac

@@ -58,7 +58,8 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     --minutes 10, --asan. Results go to build/soak
   chaos [ARGS]      kill, pause and partition real nodes under load, and check for lost or duplicate
                     writes (needs root): --minutes 60, --seed N, --nodes 3. Results go to build/chaos
-  bench [SCENARIO]  run a benchmark (bench/README.md): headline, on_sale, scale_out, ...; --help
+  bench [SCENARIO]  run a benchmark (bench/README.md): headline, on_sale, scale_out, ...; --help.
+                    cost counts the instructions, allocations and peer requests of a purchase
   lab [ARGS]        compare concurrency strategies on one domain (twelve minutes):
                     --experiments skew,hold, --smoke --out DIR, --help, ...
   e2e [ARGS]        test the web page in headless Chromium; ARGS go to vitest: -t 'race', ...

@@ -28,11 +28,12 @@ POSTGRES_SETTINGS = {
 @dataclass
 class Context:
     """Where things are; the same for all systems of one run."""
-    build: Path          # has usher and bench/usher-load
+    build: Path          # has usher and bench/usher-load, or is the program usher itself
     scratch: Path        # on a real disk; removed at the end
     jwt_key: str
     usher_config: Path
     usher_options: list[str] = field(default_factory=list)
+    launcher: list[str] = field(default_factory=list)  # runs a node, as valgrind does
 
     def env(self) -> dict[str, str]:
         return {"JWT_KEY": self.jwt_key, "NODE_ENV": "production"}
@@ -119,13 +120,15 @@ class Usher(System):
 
     @property
     def program(self) -> Path:
-        return self.context.build / "usher"
+        build = self.context.build
+        return build if build.is_file() else build / "usher"
 
     def missing(self) -> str | None:
         return None if self.program.exists() else f"{self.program} is not built"
 
     def launch(self, folder: Path) -> None:
-        command = [str(self.program), "serve", "--data", str(folder / "data"),
+        command = [*self.context.launcher,
+                   str(self.program), "serve", "--data", str(folder / "data"),
                    "--listen", f"127.0.0.1:{self.port}",
                    "--config", str(self.context.usher_config),
                    "--set=log.access=false",  # as with the peers: no line for each request

@@ -4,7 +4,7 @@ import contextlib
 import json
 import os
 import secrets
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from . import setup
@@ -85,11 +85,16 @@ def stand_in(context: Context, ports: list[int]) -> Iterator[list[str]]:
 
 @contextlib.contextmanager
 def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, mail: bool = True,
-                 sandbox: bool = False) -> Iterator[Theatre]:
-    """Afterwards, the ledger must agree with Stripe, and each journal must pass `usher verify`."""
+                 sandbox: bool = False, launcher: Sequence[str] = (), smtp_port: int = 0,
+                 webhook_port: int = 0) -> Iterator[Theatre]:
+    """Afterwards, the ledger must agree with Stripe, and each journal must pass `usher verify`.
+
+    Unless their ports are given, mail goes to bench/visitors and webhooks go to the nodes.
+    """
     os.environ["USHER_OPERATOR_TOKEN"] = secrets.token_hex(16)
-    smtp_port = kept_port()
+    smtp_port = smtp_port or kept_port()
     with setup.context_of(arguments) as context, contextlib.ExitStack() as running:
+        context.launcher = list(launcher)
         context.usher_options[:0] = [f"--set={each}" for each in (
             f"web.folder={WEB / 'dist'}", "server.public_url=https://tickets.example",
             f"mail.enabled={str(mail).lower()}", f"mail.smtp_url=smtp://127.0.0.1:{smtp_port}",
@@ -97,8 +102,9 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
             f"rate.requests_per_second_per_client={WEBHOOKS_PER_SECOND_MAX}", *settings)]
         shop = Usher(context) if size == 1 else UsherCluster(context, size)
         nodes: list[Usher] = getattr(shop, "nodes", [shop])
+        webhook_ports = [webhook_port] if webhook_port else shop.ports
         gateway = (["--set=payments.gateway=sandbox"] if sandbox
-                   else running.enter_context(stand_in(context, shop.ports)))
+                   else running.enter_context(stand_in(context, webhook_ports)))
         for node in nodes:
             node.context.usher_options[:0] = gateway
         usher = str(nodes[0].program)

@@ -1,0 +1,74 @@
+"""Bounds the requests that nodes send to each other for a purchase, so that a fan-out is noticed.
+
+`./dev bench cost` makes the same purchase and counts in the same way.
+"""
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench"))
+
+from harness import scenario  # noqa: E402
+from harness.purchase import INVOICE, open_purchases  # noqa: E402
+from harness.step_cost import PEER_REQUESTS, StepCost, peer_requests  # noqa: E402
+from harness.theatre import STAND_IN_RUNNER, WEB  # noqa: E402
+from node_process import ROOT, usher_binary  # noqa: E402
+
+# Peer requests per purchase. Lower a bound when its step gets cheaper.
+BOUNDS = {
+    "Page": 7.6,
+    "Queue and map": 5.5,
+    "Order": 9.2,
+    "Payment": 16.2,
+    "Webhook": 3.5,
+    "Tickets": 8.3,
+    "Mail": 18.0,
+    "Invoice": 3.5,
+    "Sold out": 4.0,
+}
+
+# Each shard has three replicas, so no node holds all shards.
+NODES, SHARDS = 5, 10
+BUYERS = 2 * NODES
+# Periodic work and repeated reads only add requests, but a fan-out shows in every round.
+# So one round within its bound is enough for a step.
+ROUNDS_MAX = 6
+
+
+class Purchase(unittest.TestCase):
+    def test_no_step_makes_more_peer_requests_than_its_bound(self):
+        arguments = scenario.options(None).parse_args([
+            f"--build={usher_binary()}", f"--config={ROOT / 'config/production.toml'}",
+            f"--scratch={tempfile.gettempdir()}", f"--set=journal.shard_count={SHARDS}"])
+        lowest = {}
+
+        def note(step, counts):
+            lowest[step] = min(lowest.get(step, float("inf")), round(counts[PEER_REQUESTS], 1))
+
+        def excess():
+            return {step: count for step, count in lowest.items() if count > BOUNDS[step]}
+
+        with open_purchases(arguments, seats=400, size=NODES) as purchases:
+            cost = StepCost(purchases, lambda: peer_requests(purchases), tail_s=0.1, idle_s=5)
+            for _ in range(ROUNDS_MAX):
+                for step, counts in cost.of_steps(BUYERS).items():
+                    note(step, counts)
+                if not excess():
+                    break
+            for _ in range(ROUNDS_MAX):
+                if counts := cost.of_invoice():
+                    note(INVOICE, counts)
+                    if INVOICE not in excess():
+                        break
+        print({step: lowest.get(step, "the machine was too slow to count it") for step in BOUNDS})
+        self.assertEqual(excess(), {}, "these steps exceed BOUNDS")
+        self.assertGreater(sum(lowest.values()), 0, "the metric counts no requests")
+
+
+if __name__ == "__main__":
+    if not (STAND_IN_RUNNER.exists() and (WEB / "dist").exists()):
+        print("skipped: the web page is not built")
+        sys.exit(77)
+    unittest.main()
