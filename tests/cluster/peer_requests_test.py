@@ -4,6 +4,7 @@
 """
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -18,11 +19,11 @@ from node_process import ROOT, usher_binary  # noqa: E402
 
 # Peer requests per purchase. Lower a bound when its step gets cheaper.
 BOUNDS = {
-    "Page": 7.6,
+    "Page": 6.6,
     "Queue and map": 5.5,
     "Order": 9.2,
-    "Payment": 16.2,
-    "Webhook": 3.5,
+    "Payment": 7.6,
+    "Webhook": 3.2,
     "Tickets": 8.3,
     "Mail": 18.0,
     "Invoice": 3.5,
@@ -45,13 +46,18 @@ class Purchase(unittest.TestCase):
         lowest = {}
 
         def note(step, counts):
-            lowest[step] = min(lowest.get(step, float("inf")), round(counts[PEER_REQUESTS], 1))
+            # The show's leader also reports its gateway calls to every peer once a second.
+            reports = (NODES - 1) * min(counts["seconds"], 1) if step == "Payment" else 0
+            count = round(counts[PEER_REQUESTS] - reports, 1)
+            lowest[step] = min(lowest.get(step, count), count)
 
         def excess():
             return {step: count for step, count in lowest.items() if count > BOUNDS[step]}
 
         with open_purchases(arguments, seats=400, size=NODES) as purchases:
-            cost = StepCost(purchases, lambda: peer_requests(purchases), tail_s=0.1, idle_s=5)
+            cost = StepCost(purchases, lambda: peer_requests(purchases) | {"seconds": time.monotonic()},
+                            tail_s=0.1, idle_s=5)
+            cost.idle_per_second["seconds"] = 0
             for _ in range(ROUNDS_MAX):
                 for step, counts in cost.of_steps(BUYERS).items():
                     note(step, counts)
