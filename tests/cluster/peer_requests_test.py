@@ -22,8 +22,8 @@ BOUNDS = {
     "Page": 6.6,
     "Queue and map": 5.5,
     "Order": 9.2,
-    "Payment": 7.6,
-    "Webhook": 3.2,
+    "Payment": 7.9,
+    "Webhook": 2.7,
     "Tickets": 8.3,
     "Mail": 18.0,
     "Invoice": 3.5,
@@ -55,8 +55,10 @@ class Purchase(unittest.TestCase):
             return {step: count for step, count in lowest.items() if count > BOUNDS[step]}
 
         with open_purchases(arguments, seats=400, size=NODES) as purchases:
-            cost = StepCost(purchases, lambda: peer_requests(purchases) | {"seconds": time.monotonic()},
-                            tail_s=0.1, idle_s=5)
+            def totals():
+                return peer_requests(purchases) | {"seconds": time.monotonic()}
+
+            cost = StepCost(purchases, totals, tail_s=0.1, idle_s=5)
             cost.idle_per_second["seconds"] = 0
             for _ in range(ROUNDS_MAX):
                 for step, counts in cost.of_steps(BUYERS).items():

@@ -245,15 +245,13 @@ Task<Seen<Order>> CafPayments::call_and_record(Order::GatewayCall call, TimeMs d
 Task<PaymentLocation> CafPayments::locate(std::string reference,
                                           std::optional<OrderId> likely_order, TimeMs deadline) {
   const KeptDeadline kept{deadline, market_.now()};
-  if (likely_order) {
-    const auto order =
-        co_await attempt(read_aggregate<Order>(queries_.door(), *likely_order, deadline));
-    if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
-    if (const auto payment = order ? payment_with(*order->state, reference) : std::nullopt)
-      co_return PaymentLocation{*likely_order, *payment};
+  order_query::OrderByReference query{reference, deadline};
+  if (likely_order) query.shard = queries_.runtime().shards.shard_of(likely_order->slot());
+  auto found = co_await read_list(queries_, readers_, query);
+  if (found.rows.empty() && query.shard) {
+    query = {reference, kept.seen_at(market_.now())};
+    found = co_await read_list(queries_, readers_, query);
   }
-  const order_query::OrderByReference query{reference, kept.seen_at(market_.now())};
-  const auto found = co_await read_list(queries_, readers_, query);
   for (const OrderRow& row : found.rows)
     if (const auto payment = payment_with(row.state, reference))
       co_return PaymentLocation{row.id, *payment};

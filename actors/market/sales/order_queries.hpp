@@ -127,10 +127,11 @@ struct OrderByReference {
   static constexpr QueryId id = QueryNumber::order_by_reference;
   using Item = OrderRow;
   std::string reference;
-  TimeMs deadline = 0;  // by the local clock, so it is not sent
+  TimeMs deadline = 0;                    // by the local clock, so it is not sent
+  std::optional<ShardNumber> shard = {};  // the only one to search; the request's shards carry it
 
   ListPlan plan(const ListReaders& node) const {
-    ListPlan result{node.runtime().readers, {}, 1, keys_descending};
+    ListPlan result{node.runtime().readers, {}, 1, keys_descending, shard};
     result.start_by = deadline;
     return result;
   }
@@ -139,7 +140,7 @@ struct OrderByReference {
   }
 };
 auto fields(As<OrderByReference> auto& x) { return std::tie(x.reference); }
-auto unlisted(As<OrderByReference> auto& x) { return std::tie(x.deadline); }
+auto unlisted(As<OrderByReference> auto& x) { return std::tie(x.deadline, x.shard); }
 
 }  // namespace order_query
 
