@@ -14,11 +14,13 @@ namespace usher {
 static constexpr std::uint16_t version_of_cluster_scope = 10;
 static constexpr std::uint16_t version_of_release_0_3 = 12;
 static constexpr std::uint16_t version_of_release_0_4 = 13;
+static constexpr std::uint16_t version_of_release_0_5 = 14;
 
 bool all_nodes_read_payment_terms() { return cluster_version >= version_of_release_0_3; }
 bool all_nodes_read_shows() { return cluster_version >= version_of_release_0_3; }
 bool all_nodes_read_customer_records() { return cluster_version >= version_of_release_0_3; }
 bool all_nodes_read_release_0_4() { return writable_version() >= version_of_release_0_4; }
+bool all_nodes_read_release_0_5() { return writable_version() >= version_of_release_0_5; }
 bool all_nodes_read_scopes(const std::vector<Scope>& scopes) {
   return cluster_version >= version_of_cluster_scope ||
          std::find(scopes.begin(), scopes.end(), Scope::cluster) == scopes.end();

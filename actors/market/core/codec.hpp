@@ -83,6 +83,8 @@ template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read_customer_records();
 // The records, kinds of mail and queries of version 13.
 [[nodiscard]] bool all_nodes_read_release_0_4();
+// The records and requests of version 14.
+[[nodiscard]] bool all_nodes_read_release_0_5();
 enum class Scope : std::uint8_t;
 [[nodiscard]] bool all_nodes_read_scopes(const std::vector<Scope>& scopes);
 
