@@ -274,6 +274,8 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
                "Actor requests forwarded to a peer, including retries", g.asks_forwarded.load())
       .counter("usher_asks_of_peers_total", "Actor requests received from peers",
                g.asks_of_peers.load())
+      .counter("usher_read_rounds_total", "Times that a shard confirmed its leadership for reads",
+               g.read_rounds.load())
       .gauge("usher_asks_held", "Actor requests waiting for a shard leader", g.asks_held.load())
       .counter("usher_activations_total", "Aggregates loaded into memory", g.activations.load())
       .counter("usher_passivations_total", "Aggregates evicted from memory", g.passivations.load())

@@ -48,7 +48,7 @@ void Door::submit(Submission to, const std::shared_ptr<AnyOnce>& once,
   auto then = [pool = to.pool, held = std::make_shared<Job>(std::move(job))](bool is_fresh) {
     is_fresh ? caf::anon_send(pool, std::move(*held)) : held->abandoned();
   };
-  if (to.shards.empty() || !runtime_.directory.is_placed()) return runtime_.fence(std::move(then));
+  if (to.shards.empty() || !runtime_.fence_shards) return runtime_.fence(std::move(then));
   runtime_.fence_shards(std::move(to.shards), std::move(then));
 }
 

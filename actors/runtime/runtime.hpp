@@ -107,6 +107,7 @@ struct Gauges {
   std::atomic<std::uint64_t> shards_deposed{0};  // leads that were lost, or given to others
   std::atomic<std::uint64_t> copies_taken{0};    // of shards, from other nodes
   std::atomic<std::int64_t> replicated_log_bytes{0};
+  std::atomic<std::uint64_t> read_rounds{0};  // ReadIndex rounds of the shards that are led here
   std::atomic<std::uint64_t> reminders_fired{0};
   std::atomic<std::int64_t> reminders_near{0};     // held in memory
   std::atomic<std::int64_t> reminders_overdue{0};  // of these: fired, and not yet done

@@ -61,9 +61,8 @@ RuntimeNode::RuntimeNode(caf::actor_system& system, RuntimeParts parts, Hosting 
   runtime_.fence = [journal = runtime_.journal_actor](std::function<void(bool)> done) {
     caf::anon_send(journal, ReadAllRequest{std::move(done)});
   };
-  runtime_.fence_shards = [this, journal = runtime_.journal_actor](ShardSet shards,
-                                                                   std::function<void(bool)> done) {
-    if (!runtime_.directory.is_placed()) return runtime_.fence(std::move(done));
+  runtime_.fence_shards = [journal = runtime_.journal_actor](ShardSet shards,
+                                                             std::function<void(bool)> done) {
     caf::anon_send(journal, ReadAllRequest{std::move(done), std::move(shards)});
   };
 }

@@ -378,6 +378,7 @@ class JournalActor {
     gauges.missed_node.store(replicator().missed(), std::memory_order_relaxed);
     gauges.elections.store(replicator().elections(), std::memory_order_relaxed);
     gauges.shards_deposed.fetch_add(news.deposed.size());
+    gauges.read_rounds.store(replicator().read_rounds());
     gauges.replicated_log_bytes.store(static_cast<std::int64_t>(replicator().log_bytes()));
     publish(std::move(committed), std::move(news.feed));
   }

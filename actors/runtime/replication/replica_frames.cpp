@@ -78,8 +78,18 @@ void read(ByteReader& in, CopyPiece& frame) {
 void write(ByteWriter& out, const CopyFailed& frame) { out.u16(frame.shard); }
 void read(ByteReader& in, CopyFailed& frame) { frame.shard = in.u16(); }
 
-void write(ByteWriter& out, const RoundAsk& frame) { out.u64(frame.number); }
-void read(ByteReader& in, RoundAsk& frame) { frame.number = in.u64(); }
+void write(ByteWriter& out, const RoundAsk& frame) {
+  out.u64(frame.number);
+  for (const ShardNumber shard : frame.shards) out.u16(shard);
+}
+void read(ByteReader& in, RoundAsk& frame) {
+  frame.number = in.u64();
+  while (!in.rest().empty()) {
+    const ShardNumber shard = in.u16();
+    if (!frame.shards.empty() && shard <= frame.shards.back()) return in.fail();
+    frame.shards.push_back(shard);
+  }
+}
 
 void write(ByteWriter& out, const RoundAnswer& frame) {
   out.u64(frame.number);

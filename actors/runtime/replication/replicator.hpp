@@ -174,6 +174,7 @@ class Replicator {
   void read_all(Rounds::Ticket ticket, ShardSet shards = {}) {
     rounds_.read_all(ticket, std::move(shards));
   }
+  [[nodiscard]] std::uint64_t read_rounds() const { return rounds_.begun(); }
 
   // ---- among others
 

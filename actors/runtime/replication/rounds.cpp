@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/runtime/codec/forms.hpp"
 #include "consensus/operations.hpp"
 
 namespace usher {
@@ -40,6 +41,7 @@ void Rounds::ask(consensus::Operations& operations) {
       continue;
     }
     shard.round = ++numbers_;
+    ++begun_;
     shard.asked = ticks_;
     shard.within = std::exchange(shard.behind, {});
     operations.read(number, shard.round);
@@ -175,16 +177,20 @@ void Rounds::begin_all() {
 // committed when somebody had begun to read.
 void Rounds::ask_all(All& all, bool is_repeat) {
   ReplicaSet leaders;  // bit 0: one is unknown
+  RoundAsk ask{all.number};
   for (ShardNumber shard = 0; shard < count(); ++shard) {
     if (!all.lacks_index(shard)) continue;
+    ask.shards.push_back(shard);
     leaders.set(std::min(shards_[shard].leader, nodes_max));
     if (shards_[shard].epoch != 0) want(shard, {Reader::Kind::all, all.number});
   }
   all.asked = ticks_;
   if (leaders.none()) return;
-  if (!is_placed_ || is_repeat || leaders[0]) leaders.set();
+  if (is_repeat || leaders[0]) leaders.set();
+  if (ask.shards.size() == count() || cluster_version < link_version_of_narrow_fences)
+    ask.shards.clear();
   for (NodeNumber node = 1; node <= options_.nodes; ++node)
-    if (node != options_.self && leaders[node]) letters_.push_back({node, RoundAsk{all.number}});
+    if (node != options_.self && leaders[node]) letters_.push_back({node, ask});
 }
 
 void Rounds::advance(All& all, ShardNumber number) {
@@ -257,6 +263,7 @@ void Rounds::hear(NodeNumber from, const RoundAsk& ask) {
   other = {from, {ask.number, {}}, 0};
   for (ShardNumber shard = 0; shard < count(); ++shard) {
     if (shards_[shard].epoch == 0) continue;
+    if (!ask.shards.empty() && !std::ranges::binary_search(ask.shards, shard)) continue;
     ++other.unknown;
     want(shard, {Reader::Kind::other, id});
   }

@@ -78,6 +78,8 @@ class Rounds {
   void on_applied(ShardNumber shard, LogIndex index);
   void tick(bool is_cut_off = false);
 
+  // The number of ReadIndex rounds that this node has begun as a leader.
+  [[nodiscard]] std::uint64_t begun() const { return begun_; }
   [[nodiscard]] std::vector<Done> take_done();
   [[nodiscard]] std::vector<Letter> take_letters() { return std::exchange(letters_, {}); }
 
@@ -147,6 +149,7 @@ class Rounds {
   bool is_placed_ = false;
   std::map<std::uint64_t, Other> others_;
   std::uint64_t numbers_ = 0;
+  std::uint64_t begun_ = 0;
   std::uint64_t ticks_ = 0;
   std::vector<Done> done_;
   std::vector<Letter> letters_;
