@@ -16,6 +16,7 @@ from .systems import ROOT, Context, System, Usher
 
 WEB = ROOT / "web"
 STAND_IN_RUNNER = WEB / "node_modules/.bin/vite-node"
+VISITORS = "bench/usher-visitors"  # in a build folder
 UNLIMITED_CALLS = 1_000_000
 WEBHOOKS_PER_SECOND_MAX = 2_000  # They all come from one address.
 
@@ -23,7 +24,9 @@ WEBHOOKS_PER_SECOND_MAX = 2_000  # They all come from one address.
 class Theatre:
     def __init__(self, shop: System, nodes: list[Usher], options: list[str]) -> None:
         self.shop, self.nodes, self.options = shop, nodes, options
-        self.seats: dict[str, int] = {}  # by show
+        self.seats: dict[str, int] = {}  # by show, of those that no visitors have come for yet
+        self.earlier_sales = 0.0
+        self.visitors = shop.context.build / VISITORS
         key, address = shop.context.jwt_key, "seller@bench.test"
         self.seller, self.operator = Client(shop.ports[0], key), Client(shop.ports[0], key)
         self.operator.token = os.environ["USHER_OPERATOR_TOKEN"]
@@ -39,13 +42,15 @@ class Theatre:
         return show
 
     def receive(self, mode: str, **options: object) -> dict[str, Any]:
-        """Runs bench/visitors on all shows, and checks the shop's books against what they hold."""
+        """Runs bench/visitors on the new shows, and checks the books against what they hold."""
         options |= {"ports": ",".join(map(str, self.shop.ports)), "shows": ",".join(self.seats),
                     "pids": ",".join(map(str, self.shop.pids)), "category": CATEGORY}
         result: dict[str, Any] = json.loads(run_once([
-            str(self.shop.context.build / "bench" / "usher-visitors"), *self.options,
+            str(self.visitors), *self.options,
             *(f"-{name}={value}" for name, value in options.items()), mode]))
         self.audit(result["buyers"])
+        self.earlier_sales += result["buyers"]["Seats"] * PRICE
+        self.seats.clear()
         return result
 
     def audit(self, buyers: dict[str, int]) -> None:
@@ -53,7 +58,7 @@ class Theatre:
         months = self.operator.ask("GET", "/api/admin/ledger")["books"][0]["months"]
         found = {name: sum(each[name] for each in sales)
                  for name in ("sold", "held", "available", "takings")}
-        found |= {"ledger": sum(each["sales"] for each in months),
+        found |= {"ledger": sum(each["sales"] for each in months) - self.earlier_sales,
                   "paid": buyers["PaidMinor"] / 100}
         sold = buyers["Seats"]
         expected = {"sold": sold, "held": 0, "available": sum(self.seats.values()) - sold,

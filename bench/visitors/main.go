@@ -69,6 +69,7 @@ func main() {
 	flag.Parse()
 	debug.SetGCPercent(200) // A collection scans the stack of every visitor, and delays them.
 	c, result, before := newCrowd(), object{}, cpuSeconds()
+	began := time.Now()
 	switch flag.Arg(0) {
 	case "sale":
 		c.sell(*arrivals)
@@ -82,6 +83,7 @@ func main() {
 		fail("the last argument must be sale, browse or purchase")
 	}
 	used := cpuSeconds()
+	result["seconds"] = time.Since(began).Seconds()
 	for node := range used {
 		used[node] -= before[node]
 	}
