@@ -112,7 +112,8 @@ usher_units(usher_codec "apart=ticket_codec|show_codec" "others=.")
 usher_units(usher_config "sizes=sizing|units" "settings=.")
 usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
             "others=.")
-usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
+usher_units(usher_actors "apart=/buyer_calls"
+            "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
             "cold=/(customers|identity|invoices)/|/audience/box_office"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
             "wiring=/wiring/" "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")

@@ -41,8 +41,6 @@ MailerOptions mailer_options(const Config& config, const Secrets& secrets,
   options.currency = currency_of(config);
   options.step_ms = config.actors.ask_deadline_ms;
   options.workers = config.mail.workers;
-  options.per_address_max = config.mail.per_address_max;
-  options.per_minute_max = config.mail.per_minute_max;
   return options;
 }
 
@@ -87,7 +85,8 @@ struct Customers::Impl {
   PrinterPool printers;
   MailGauges gauges;
   std::optional<Mailer> mailer;
-  std::optional<MailPrinter> mail_printer;  // its threads call the mailer, so it ends first
+  std::atomic<Mailer*> running_mailer{nullptr};  // for the thread that reports commits
+  std::optional<MailPrinter> mail_printer;       // its threads call the mailer, so it ends first
 };
 
 Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
@@ -106,14 +105,24 @@ void Customers::start_mail(const std::string& key, const std::string& address) {
               {{"folder", config.mail.folder}});
   MailerOptions options = mailer_options(config, impl_->secrets, address);
   options.link_key = key;
-  options.is_leader = [&runtime = impl_->runtime] {
-    return runtime.epochs[runtime.live_shards().front()].load() != 0;
-  };
   impl_->mailer.emplace(impl_->market, impl_->mail_printer.value(), std::move(options),
                         impl_->gauges);
+  impl_->running_mailer = &*impl_->mailer;
+  impl_->mailer->wake();  // for a commit since its first read
+}
+
+void Customers::see(const std::vector<FeedRecord>& committed) {
+  const auto queues_mail = [&runtime = impl_->runtime](const FeedRecord& each) {
+    const auto type = static_cast<RecordType>(each.record.type);
+    return (type == RecordType::mail_queued || type == RecordType::mail_requeued) &&
+           runtime.epochs[each.record.shard] != 0;
+  };
+  if (Mailer* mailer = impl_->running_mailer; mailer && std::ranges::any_of(committed, queues_mail))
+    mailer->wake();
 }
 
 void Customers::stop() {
+  impl_->running_mailer = nullptr;
   impl_->printers.stop();
   if (impl_->mailer) impl_->mailer->stop();
   if (impl_->mail_printer) impl_->mail_printer->stop();
@@ -124,10 +133,8 @@ void Customers::add_figures(std::vector<http::Figure>& figures) const {
     figures.push_back({name, help, static_cast<double>(value), http::Figure::Kind::counter});
   };
   const MailGauges& mail = impl_->gauges;
-  figures.push_back(
-      {"usher_mail_waiting",
-       "Mails in the outbox of the shards that are not down; 0 on nodes that do not send",
-       static_cast<double>(mail.waiting.load())});
+  figures.push_back({"usher_mail_waiting", "Mails in the outbox of the shards that this node leads",
+                     static_cast<double>(mail.waiting.load())});
   counter("usher_mail_sent_total", "Mails delivered to the server or folder", mail.sent);
   counter("usher_mail_pdfs_total", "PDFs that this node has rendered for mail",
           impl_->mail_printer ? impl_->mail_printer->printed() : 0);

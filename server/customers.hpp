@@ -14,7 +14,8 @@
 
 namespace usher {
 class Node;
-}
+struct FeedRecord;
+}  // namespace usher
 
 namespace usher::cli {
 
@@ -32,6 +33,7 @@ class Customers {
   Task<std::string> print(UserId user, Printout content);
   // `address` is used in links if server.public_url is empty.
   void start_mail(const std::string& key, const std::string& address);
+  void see(const std::vector<FeedRecord>& committed);
   // Before the node stops.
   void stop();
   void add_figures(std::vector<http::Figure>& figures) const;

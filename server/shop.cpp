@@ -116,7 +116,8 @@ NodeParts Shop::node_parts() {
           .declines = {config.payments.declines_per_buyer_max,
                        config.payments.declines_per_address_max, config.payments.decline_window_ms},
           .waiting_rooms = {parts_.key, room_rules_of(config, parts_.gateway.rates())},
-          .data_keys = parts_.secrets.data_keys};
+          .data_keys = parts_.secrets.data_keys,
+          .mail = {config.mail.per_address_max, config.mail.per_minute_max}};
 }
 
 void Shop::take_committed(const std::vector<FeedRecord>& records) {
@@ -124,6 +125,7 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
   for (const auto& [seq, record] : records)
     if (!cluster_ || node_.runtime().epochs[record.shard].load() == record.epoch)
       led_sales_.count_one(record);
+  customers_.see(records);
   relay_.offer(node_.runtime(), records);
   tell_routes(records);
   publish(*streams_, records, event_style_, names_.get(), feed_.get());

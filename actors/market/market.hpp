@@ -7,6 +7,9 @@
 // not_found.
 #pragma once
 
+#include <algorithm>
+#include <limits>
+
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/shop_rules.hpp"
 #include "actors/market/domain/ids.hpp"
@@ -24,7 +27,9 @@ class FeedService;
 class HoldLimits;
 class IdentityService;
 class InvoiceService;
+class LeaderCalls;
 class LedgerService;
+class MailLimits;
 class MailOutbox;
 class OrderService;
 class OrganisationService;
@@ -73,6 +78,8 @@ struct Market {
   InvoiceService& invoices;
   AudienceService& audience;
   IdentityService& identity;
+  LeaderCalls& leaders;
+  MailLimits& mail_limits;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }
@@ -83,10 +90,16 @@ struct Invocation {
   Market& market;
   Principal caller;
   DurationMs step_ms = 0;
+  TimeMs ends_at = std::numeric_limits<TimeMs>::max();  // no step has a later deadline
+
+  // For a service that has a deadline and no caller.
+  [[nodiscard]] static Invocation until(Market& market, TimeMs deadline) {
+    return {market, {}, deadline - market.now(), deadline};
+  }
 
   // For use cases that only a signed-in user can start.
   [[nodiscard]] const UserId& user() const { return caller.user.value(); }
-  [[nodiscard]] TimeMs deadline() const { return market.now() + step_ms; }
+  [[nodiscard]] TimeMs deadline() const { return std::min(market.now() + step_ms, ends_at); }
   [[nodiscard]] AskOptions ask_options() const { return {deadline(), std::nullopt}; }
 };
 

@@ -12,6 +12,9 @@ class ShardMap {
   [[nodiscard]] constexpr ShardNumber shard_of(Slot slot) const {
     return static_cast<ShardNumber>((std::uint32_t{slot} * count_) >> 16);
   }
+  [[nodiscard]] constexpr Slot first_slot_of(ShardNumber shard) const {
+    return static_cast<Slot>(((std::uint32_t{shard} << 16) + count_ - 1) / count_);
+  }
   [[nodiscard]] constexpr ShardNumber count() const { return count_; }
 
  private:

@@ -15,8 +15,8 @@ from .theatre import Theatre, open_theatre
 INVOICE, SOLD_OUT = "Invoice", "Sold out"
 SHOPPERS = 5_000
 # Without these, a slow node or a step that is held back would cause retries and refusals.
-PATIENCE = ("actors.ask_deadline=1m", "actors.passivate_idle=1h", "limits.idle_time_max=1h",
-            "mail.timeout=10m", "payments.settle_retry_min=1m", "payments.webhook_tolerance=1h",
+PATIENCE = ("actors.passivate_idle=1h", "limits.idle_time_max=1h", "mail.timeout=10m",
+            "payments.settle_retry_min=1m", "payments.webhook_tolerance=1h",
             "waiting_room.grace=10m")
 
 Step = tuple[str, Callable[[Guest], None], list[Guest]]
@@ -108,6 +108,8 @@ def await_leaders(theatre: Theatre) -> None:
 def open_purchases(arguments: argparse.Namespace, seats: int, size: int = 1,
                    launcher: Sequence[str] = (), invoice_every_s: int = 5) -> Iterator[Purchases]:
     settings = [*PATIENCE, "mail.workers=1", f"payments.invoice_every={invoice_every_s}s"]
+    if launcher:  # A cluster would wait twice as long before it counts holds at their homes.
+        settings.append("actors.ask_deadline=1m")
     if size > 1:
         settings += ["cluster.replicas=3", "cluster.spread_leads_at=0", "cluster.election=2s",
                      "cluster.leader_wait=20s", "cluster.compare_every=0s"]

@@ -8,7 +8,7 @@ from .processes import wait_for
 from .purchase import Purchases
 
 Counts = dict[str, float]
-PEER_REQUESTS = "Peer requests"
+PEER_REQUESTS, READ_ROUNDS = "Peer requests", "Read rounds"
 INVOICES_PER_RUN = 10
 INVOICE_MARGIN_S = 2  # around the expected start of a run, which the node checks once a second
 
@@ -22,6 +22,11 @@ class Reading:
 def peer_requests(purchases: Purchases) -> Counts:
     return {PEER_REQUESTS: sum(figure(port, "usher_asks_of_peers_total")
                                for port in purchases.theatre.shop.ports)}
+
+
+def read_rounds(purchases: Purchases) -> Counts:
+    return {READ_ROUNDS: sum(figure(port, "usher_read_rounds_total")
+                             for port in purchases.theatre.shop.ports)}
 
 
 class StepCost:

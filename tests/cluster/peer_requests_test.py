@@ -13,21 +13,22 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench"))
 
 from harness import scenario  # noqa: E402
 from harness.purchase import INVOICE, open_purchases  # noqa: E402
-from harness.step_cost import PEER_REQUESTS, StepCost, peer_requests  # noqa: E402
+from harness.step_cost import (PEER_REQUESTS, READ_ROUNDS, StepCost,  # noqa: E402
+                               peer_requests, read_rounds)
 from harness.theatre import STAND_IN_RUNNER, WEB  # noqa: E402
 from node_process import ROOT, usher_binary  # noqa: E402
 
-# Peer requests per purchase. Lower a bound when its step gets cheaper.
+# Peer requests and ReadIndex rounds per purchase. Lower a bound when its step gets cheaper.
 BOUNDS = {
-    "Page": 6.6,
-    "Queue and map": 5.5,
-    "Order": 9.2,
-    "Payment": 7.9,
-    "Webhook": 2.7,
-    "Tickets": 8.3,
-    "Mail": 18.0,
-    "Invoice": 3.5,
-    "Sold out": 4.0,
+    "Page": (6.6, 100),
+    "Queue and map": (5.5, 100),
+    "Order": (9.2, 100),
+    "Payment": (7.9, 100),
+    "Webhook": (2.7, 100),
+    "Tickets": (8.3, 100),
+    "Mail": (18.0, 100),
+    "Invoice": (3.5, 100),
+    "Sold out": (4.0, 100),
 }
 
 # Each shard has three replicas, so no node holds all shards.
@@ -48,17 +49,19 @@ class Purchase(unittest.TestCase):
         def note(step, counts):
             # The show's leader also reports its gateway calls to every peer once a second.
             reports = (NODES - 1) * min(counts["seconds"], 1) if step == "Payment" else 0
-            count = round(counts[PEER_REQUESTS] - reports, 1)
-            lowest[step] = min(lowest.get(step, count), count)
+            found = round(counts[PEER_REQUESTS] - reports, 1), round(counts[READ_ROUNDS], 1)
+            lowest[step] = tuple(map(min, lowest.get(step, found), found))
 
         def excess():
-            return {step: count for step, count in lowest.items() if count > BOUNDS[step]}
+            return {step: counts for step, counts in lowest.items()
+                    if any(count > bound for count, bound in zip(counts, BOUNDS[step]))}
 
         with open_purchases(arguments, seats=400, size=NODES) as purchases:
             def totals():
-                return peer_requests(purchases) | {"seconds": time.monotonic()}
+                return (peer_requests(purchases) | read_rounds(purchases) |
+                        {"seconds": time.monotonic()})
 
-            cost = StepCost(purchases, totals, tail_s=0.1, idle_s=5)
+            cost = StepCost(purchases, totals, tail_s=0.1, idle_s=10)
             cost.idle_per_second["seconds"] = 0
             for _ in range(ROUNDS_MAX):
                 for step, counts in cost.of_steps(BUYERS).items():
@@ -72,7 +75,7 @@ class Purchase(unittest.TestCase):
                         break
         print({step: lowest.get(step, "the machine was too slow to count it") for step in BOUNDS})
         self.assertEqual(excess(), {}, "these steps exceed BOUNDS")
-        self.assertGreater(sum(lowest.values()), 0, "the metric counts no requests")
+        self.assertTrue(all(map(sum, zip(*lowest.values()))), "a metric counts nothing")
 
 
 if __name__ == "__main__":

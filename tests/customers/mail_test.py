@@ -4,6 +4,7 @@ import signal
 import ssl
 import subprocess
 import time
+import threading
 import unittest
 import urllib.error
 from concurrent.futures import ThreadPoolExecutor
@@ -35,7 +36,7 @@ class Mails(ShopCase):
         return [t["code"] for t in self.node.get(f"/api/orders/{order}/tickets", user.session).json]
 
     def test_the_other_nodes_render_the_pdfs_and_a_frozen_one_loses_no_mail(self):
-        nodes = self.start_cluster({"journal.shard_count": "1"})
+        nodes = self.start_cluster({"journal.shard_count": "1", "mail.workers": "1"})
         seller, buyer = self.people()
         wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 2}]}
 
@@ -43,13 +44,22 @@ class Mails(ShopCase):
             metrics = node.get("/metrics", OPERATOR).text
             return float(metrics.split(f"\nusher_mail_{name} ")[1].split()[0])
 
-        orders = [self.buy(buyer, **wanted) for _ in range(4)]
+        def backlog(size):
+            """The mail server confirms nothing until these orders are paid."""
+            paid = threading.Event()
+            self.server.on_mail = lambda mail: paid.wait() and self.server.mails.append(mail)
+            try:
+                return [self.buy(buyer, **wanted) for _ in range(size)]
+            finally:
+                paid.set()
+
+        orders = backlog(4)
         self.drain()
         *others, self.node = sorted(nodes, key=lambda node: count(node, "sent_total"))
         self.assertTrue(all(count(node, "pdfs_total") for node in others))
         others[0].process.send_signal(signal.SIGSTOP)
         try:
-            orders += [self.buy(buyer, **wanted) for _ in range(2)]
+            orders += backlog(3)
             mails = {mail.headers["Message-ID"]: mail for mail in self.mails(buyer, "Your ticket")}
         finally:
             others[0].process.send_signal(signal.SIGCONT)

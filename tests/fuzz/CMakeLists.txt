@@ -38,7 +38,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/market *codec catalogue currency_scale fingerprint local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
-  fuzzed_sources(actors/market archive_format dispatcher https_call position public_address webhook)
+  fuzzed_sources(actors/market archive_format dispatcher gateway_pacer https_call position
+                 public_address webhook)
   fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
                  next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "consensus/operations.hpp"
+#include "tests/support/before_upgrade.hpp"
 
 namespace rounds_test {
 
@@ -138,6 +139,26 @@ TEST_CASE("given a lead in which nothing gets on, then its reader is told in tim
   const auto done = spec.rounds.take_done();
   REQUIRE(done.size() == 1);
   CHECK_FALSE(done[0].is_fresh);
+}
+
+TEST_CASE("a fence asks only the leader of its shard, which confirms only that shard") {
+  Rounds reader{4, {.self = 1, .nodes = 3}}, leader{4, {.self = 2, .nodes = 3}};
+  for (ShardNumber shard = 0; shard < 4; ++shard) {
+    reader.route(shard, 2);
+    leader.on_lead(shard, epoch);
+  }
+  std::optional<testing::BeforeUpgrade> older;
+  SUBCASE("in an upgraded cluster") {}
+  SUBCASE("but an older leader gets no names") { older.emplace(); }
+  consensus::Operations operations;
+  reader.read_all(ticket, {2});
+  reader.ask(operations);
+  const auto letters = reader.take_letters();
+  REQUIRE(letters.size() == 1);
+  CHECK(letters[0].to == 2);
+  leader.hear(1, std::get<RoundAsk>(parse_frame(encode_frame(letters[0].frame)).value()));
+  leader.ask(operations);
+  CHECK(leader.begun() == (older ? 4 : 1));
 }
 
 }  // namespace rounds_test

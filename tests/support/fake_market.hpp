@@ -459,6 +459,8 @@ class FakeMarket final : public IdSource,
                  real_.invoices,
                  real_.audience,
                  real_.identity,
+                 real_.leaders,
+                 real_.mail_limits,
                  real_.rules};
 };
 

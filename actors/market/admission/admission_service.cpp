@@ -1,7 +1,6 @@
 #include "actors/market/admission/admission_service.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <mutex>
 #include <utility>
@@ -14,6 +13,7 @@
 #include "actors/market/core/door_tasks.hpp"
 #include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -26,41 +26,16 @@ using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds cache_life{AdmissionService::lag_ms_max};
 constexpr std::size_t takedowns_per_page = 5'000;
 
-using TicketReads = std::vector<Answered<Seen<Ticket>>>;
-
-// Reads the tickets in parallel, and gives one answer for each item. There must be at least one.
-Task<TicketReads> read_tickets(TicketService& service, const std::vector<LineItem>& items,
-                               TimeMs deadline) {
-  struct Progress {
-    TicketReads tickets;
-    std::atomic<std::size_t> missing{0};
-  };
-  std::vector<Task<Seen<Ticket>>> reads;
-  reads.reserve(items.size());
-  for (const LineItem& item : items) reads.push_back(service.get(item.ticket, deadline));
-  return from_callback<TicketReads>(
-      [reads = std::move(reads)](const Callback<TicketReads>& done) mutable {
-        const auto progress = std::make_shared<Progress>();
-        progress->tickets.resize(reads.size());
-        progress->missing = reads.size();
-        for (std::size_t i = 0; i < reads.size(); ++i)
-          std::move(reads[i]).start([progress, i, done](Answered<Seen<Ticket>> ticket) {
-            progress->tickets[i] = std::move(ticket);
-            if (--progress->missing == 0) done(std::move(progress->tickets));
-          });
-      });
-}
-
 // The passes of a complete order, as `user` may see them.
 Answered<std::vector<Pass>> passes_in(const OrderId& id, const Order::State& order,
-                                      const UserId& user, const std::vector<LineItem>& items,
-                                      const TicketReads& tickets, const TicketKeys::State& keys) {
+                                      const UserId& user, const std::vector<Seen<Ticket>>& tickets,
+                                      const TicketKeys::State& keys) {
+  const std::vector<LineItem> items = order.items();
   const bool is_buyer = may(user, Action::view_order, order.buyer);
   const Ticket::Claimant claimant{user, is_buyer ? std::optional{id} : std::nullopt};
   std::vector<Pass> passes;
   for (std::size_t i = 0; i < items.size(); ++i) {
-    if (!tickets[i]) return tl::unexpected(tickets[i].error());
-    const Ticket::State& ticket = *tickets[i]->state;
+    const Ticket::State& ticket = *tickets.at(i).state;
     if (ticket.hold && ticket.hold->order == id && !ticket.hold->sold)
       return failed_with(Failure::unavailable);  // it is about to record the sale
     const bool is_current = ticket.sale() && ticket.sale()->order == id;
@@ -90,16 +65,15 @@ class Service final : public AdmissionService {
       : market_(market), queries_(queries), lists_(queries, readers), keys_(keys) {}
 
   Task<std::vector<Pass>> passes_of(OrderId id, UserId user, TimeMs deadline) override {
-    const auto order = co_await market_.orders.get(id, deadline);
+    const auto found = co_await order_with_tickets(Invocation::until(market_, deadline), id);
+    const Seen<Order>& order = found.order;
     if (order.state->status != Order::Status::complete) {
       if (!may(user, Action::view_order, order.state->buyer))
         co_return rejected_as(Rejection::not_owner);
       co_return std::vector<Pass>{};
     }
     const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
-    const std::vector<LineItem> items = order.state->items();
-    const auto tickets = co_await read_tickets(market_.tickets, items, deadline);
-    auto passes = co_await passes_in(id, *order.state, user, items, tickets, *ring.state);
+    auto passes = co_await passes_in(id, *order.state, user, found.tickets, *ring.state);
     co_return co_await withhold_codes(std::move(user), std::move(passes));
   }
 

@@ -83,12 +83,12 @@ Answered<Page<HistoryEntry<A>>> history_page(const Runtime& runtime, const typen
 // run_list() as a task. `queries` and `context` must outlive it.
 template <class Query, class Context>
 Task<Page<typename Query::Item>> read_list(RemoteQueries& queries, const Context& context,
-                                           Query query) {
+                                           Query query, ShardSet only = {}) {
   using Rows = Page<typename Query::Item>;
-  return from_callback<Rows>(
-      [&queries, &context, query = std::move(query)](Callback<Rows> done) mutable {
-        run_list(queries, context, std::move(query), std::move(done));
-      });
+  return from_callback<Rows>([&queries, &context, query = std::move(query),
+                              only = std::move(only)](Callback<Rows> done) mutable {
+    run_list(queries, context, std::move(query), std::move(done), std::move(only));
+  });
 }
 
 template <class R>

@@ -11,16 +11,17 @@
 
 namespace usher {
 
-// Answers when all have ended: with their number, or with one of their refusals.
+// Answers when all have ended: with their values in the order of the tasks, or with the first
+// refusal in that order.
 template <class T>
-Task<std::size_t> all_of(std::vector<Task<T>> tasks) {
+Task<std::vector<T>> values_of(std::vector<Task<T>> tasks) {
   struct Progress {
     std::vector<Answered<T>> answers;
     std::atomic<std::size_t> left;
   };
-  return from_callback<std::size_t>(
-      [tasks = std::move(tasks)](const Callback<std::size_t>& done) mutable {
-        if (tasks.empty()) return done(std::size_t{0});
+  return from_callback<std::vector<T>>(
+      [tasks = std::move(tasks)](const Callback<std::vector<T>>& done) mutable {
+        if (tasks.empty()) return done(std::vector<T>{});
         const auto progress = std::make_shared<Progress>();
         progress->answers.resize(tasks.size());
         progress->left = tasks.size();
@@ -28,11 +29,21 @@ Task<std::size_t> all_of(std::vector<Task<T>> tasks) {
           std::move(tasks[i]).start([progress, i, done](Answered<T> answer) {
             progress->answers[i] = std::move(answer);
             if (--progress->left > 0) return;
-            for (const auto& each : progress->answers)
+            std::vector<T> values;
+            for (auto& each : progress->answers) {
               if (!each) return done(tl::unexpected{each.error()});
-            done(progress->answers.size());
+              values.push_back(*std::move(each));
+            }
+            done(std::move(values));
           });
       });
+}
+
+// The same, but it gives only their number.
+template <class T>
+Task<std::size_t> all_of(std::vector<Task<T>> tasks) {
+  const auto values = co_await values_of(std::move(tasks));
+  co_return values.size();
 }
 
 }  // namespace usher

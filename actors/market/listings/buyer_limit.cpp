@@ -10,9 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/listings/buyer_queries.hpp"
 #include "actors/market/listings/listings.hpp"
+#include "actors/market/listings/stored_holds.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/steady_time.hpp"
 
 namespace usher::buyer_limit {
 
@@ -38,8 +41,15 @@ struct Recount {
 struct BatchLoaded {
   Answered<std::vector<std::vector<OrderId>>> orders;  // by buyer
 };
+struct CountHold {
+  CountedHold hold;
+  Callback<std::optional<HoldCount>> done;
+};
+struct CountsLoaded {
+  Answered<std::vector<CountedHold>> stored;
+};
 struct Message {
-  std::variant<ClaimPlace, Conclude, Ended, Recount, BatchLoaded> body;
+  std::variant<ClaimPlace, Conclude, Ended, Recount, BatchLoaded, CountHold, CountsLoaded> body;
 };
 
 }  // namespace usher::buyer_limit
@@ -60,9 +70,9 @@ void post(const caf::actor& to, Body body) {
 
 // How long no other node has admitted a reservation of this buyer. What the previous leader
 // admitted is decided before its deadline, and answered soon after that or never.
-DurationMs counted_here_ms(const Runtime& runtime, const UserId& buyer) {
+DurationMs counted_here_ms(const Runtime& runtime, Slot buyer) {
   if (!runtime.forwarding) return std::numeric_limits<DurationMs>::max();
-  if (runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))] == 0) return 0;
+  if (runtime.epochs[runtime.shards.shard_of(buyer)] == 0) return 0;
   return runtime.forwarding->steady_ms() - runtime.opened_ms -
          2 * runtime.options.stalled_append_ms;
 }
@@ -75,16 +85,23 @@ std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
 
 class Counter {
  public:
-  Counter(caf::event_based_actor* self, RemoteQueries& queries, std::size_t live_max)
+  Counter(caf::event_based_actor* self, RemoteQueries& queries, std::size_t live_max,
+          DurationMs counted_ms)
       : self_(self),
         queries_(queries),
+        counted_ms_(counted_ms),
         live_(live_max, BuyerLimit::remembered_buyers_max, std::bind_front(&Counter::load, this),
               steady_time_of(queries.runtime())) {}
 
   void on(ClaimPlace& claim) {
     live_.claim(claim.buyer, claim.order, std::move(claim.done), claim.epoch);
   }
-  void on(const Conclude& claim) { live_.conclude(claim.buyer, claim.order, claim.outcome); }
+  void on(const Conclude& claim) {
+    if (claim.outcome != LiveReservations::Outcome::not_done && queries_.runtime().forwarding)
+      counts_.add({HolderKey::of(claim.buyer),
+                   HoldCount::in(queries_.runtime().shards.shard_of(claim.order.slot()), 0, 0)});
+    live_.conclude(claim.buyer, claim.order, claim.outcome);
+  }
   void on(const Ended& ended) { live_.ended(ended.order); }
 
   void on(Recount& recount) {
@@ -106,6 +123,14 @@ class Counter {
     send_batch();
   }
 
+  void on(const CountHold& request) {
+    counts_.add(request.hold);
+    request.done(count_of(request.hold.holder));
+  }
+  void on(const CountsLoaded& load) {
+    counts_.end_load(load.stored ? &*load.stored : nullptr, steady_ms(*self_));
+  }
+
   void fail_loads() {
     for (const Load& each : std::exchange(loads_, {})) each.done(std::nullopt);
   }
@@ -115,22 +140,48 @@ class Counter {
     UserId buyer;
     DurationMs lag_ms_max = 0;
     LiveReservations::Loaded done;
+    HoldCount where;  // only its shards matter
   };
+
+  // The counts are loaded once the previous leader's orders are certain to be stored.
+  std::optional<HoldCount> count_of(HolderKey holder) {
+    if (!all_nodes_read_release_0_5()) return std::nullopt;
+    const Runtime& runtime = queries_.runtime();
+    const ShardNumber shard = runtime.shards.shard_of(holder.slot());
+    const HoldCounts::Home home{shard, runtime.epochs[shard]};
+    if (counts_.needs_load(home, steady_ms(*self_))) {
+      const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
+      if (counted_here_ms(runtime, holder.slot()) > 0) load_counts(epochs);
+    }
+    return counts_.find(holder, home);
+  }
+
+  void load_counts(const std::vector<Epoch>& epochs) {
+    // An order outlives its deadline while its payment is open, and the nodes' clocks differ.
+    constexpr DurationMs margin_ms = 3'600'000;
+    counts_.begin_load(epochs);
+    stored_holds(queries_, epochs, queries_.runtime().clock.now_ms() - counted_ms_ - margin_ms)
+        .start(
+            [to = caf::actor{self_}](auto stored) { post(to, CountsLoaded{std::move(stored)}); });
+  }
 
   // In a sale nearly every buyer is new, so this must be cheap. All orders of the buyer are older
   // than both `quiet_ms` and counted_here_ms(), so a replica that lags by less has them. An end
   // that it lacks is found by Recount before the buyer is refused.
   void load(const UserId& buyer, DurationMs quiet_ms, LiveReservations::Loaded done) {
     const Runtime& runtime = queries_.runtime();
+    HoldCount where{.shards = ~std::uint64_t{0}};
+    if (runtime.forwarding) where = count_of(HolderKey::of(buyer)).value_or(where);
+    if (where.shards == 0) return done(std::vector<OrderId>{});
     const DurationMs lag_ms =
-        std::min({quiet_ms, counted_here_ms(runtime, buyer), replica_lag_ms_max});
+        std::min({quiet_ms, counted_here_ms(runtime, slot_of_buyer(buyer)), replica_lag_ms_max});
     std::optional<std::vector<OrderId>> in_memory;
     contained(runtime, "reading a buyer's orders", [&] {
       if (queries_.holds_all() && queries_.door().may_peek(lag_ms))
         in_memory = live_orders_of(runtime.journal, buyer, Reach::memory);
     });
     if (in_memory && queries_.holds_all()) return done(std::move(in_memory));
-    loads_.push_back({buyer, lag_ms, std::move(done)});
+    loads_.push_back({buyer, lag_ms, std::move(done), where});
     send_batch();
   }
 
@@ -139,27 +190,32 @@ class Counter {
     if (loading_ > 0 || loads_.empty()) return;
     loading_ = std::min(loads_.size(), BuyerLimit::buyers_per_query_max);
     std::vector<UserId> buyers;
+    HoldCount where;
     DurationMs lag_ms = replica_lag_ms_max;
     for (std::size_t i = 0; i < loading_; ++i) {
       buyers.push_back(loads_[i].buyer);
+      where += loads_[i].where;
       lag_ms = std::min(lag_ms, loads_[i].lag_ms_max);
     }
-    find_live_orders(queries_, buyers, lag_ms, [to = caf::actor{self_}](auto orders) {
+    const ShardSet shards = where.shards_among(queries_.runtime().shards.count());
+    find_live_orders(queries_, buyers, shards, lag_ms, [to = caf::actor{self_}](auto orders) {
       post(to, BatchLoaded{std::move(orders)});
     });
   }
 
   caf::event_based_actor* self_;
   RemoteQueries& queries_;
+  const DurationMs counted_ms_;
+  HoldCounts counts_;
   LiveReservations live_;
   std::deque<Load> loads_;
   std::size_t loading_ = 0;  // the first of loads_ are in the running query
 };
 
 caf::behavior counter_actor(caf::event_based_actor* self, RemoteQueries* queries,
-                            std::size_t live_max) {
+                            std::size_t live_max, DurationMs counted_ms) {
   needs_a_restart(self, queries->runtime(), "the reservation limit");
-  const auto counter = std::make_shared<Counter>(self, *queries, live_max);
+  const auto counter = std::make_shared<Counter>(self, *queries, live_max, counted_ms);
   return {
       [counter](Message& message) {
         std::visit([&](auto& body) { counter->on(body); }, message.body);
@@ -175,11 +231,14 @@ caf::behavior counter_actor(caf::event_based_actor* self, RemoteQueries* queries
 }  // namespace
 }  // namespace buyer_limit
 
-BuyerLimit::BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max)
+BuyerLimit::BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max,
+                       DurationMs counted_ms)
     : queries_(queries),
       is_on_(live_max > 0),
-      actor_(system.spawn<caf::lazy_init>(buyer_limit::counter_actor, &queries, live_max)) {
+      actor_(system.spawn<caf::lazy_init>(buyer_limit::counter_actor, &queries, live_max,
+                                          counted_ms)) {
   define_buyer_queries(queries);
+  define_stored_holds(queries);
 }
 
 void BuyerLimit::claim(const UserId& buyer, const OrderId& order,
@@ -204,6 +263,11 @@ void BuyerLimit::ended(const OrderId& order) const {
 void BuyerLimit::recount(const UserId& buyer, Callback<std::monostate> done) const {
   buyer_limit::post(actor_,
                     buyer_limit::Recount{buyer, exactly_once(queries_.runtime(), std::move(done))});
+}
+
+void BuyerLimit::count(const CountedHold& hold, Callback<std::optional<HoldCount>> done) const {
+  buyer_limit::post(
+      actor_, buyer_limit::CountHold{hold, exactly_once(queries_.runtime(), std::move(done))});
 }
 
 }  // namespace usher

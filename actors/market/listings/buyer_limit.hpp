@@ -1,6 +1,6 @@
 // The actor that enforces the limit on a buyer's live orders, for the buyers whose slots this node
 // leads. This handle only sends messages, so any thread may call, and calls take effect in order.
-// live_reservations.hpp has the rules.
+// live_reservations.hpp has the rules. The same actor keeps the HoldCounts of those slots.
 #pragma once
 
 #include <caf/actor.hpp>
@@ -9,6 +9,7 @@
 #include <functional>
 #include <variant>
 
+#include "actors/market/listings/hold_counts.hpp"
 #include "actors/market/listings/live_reservations.hpp"
 #include "actors/runtime/answers.hpp"
 #include "persistence/journal.hpp"
@@ -25,7 +26,9 @@ class BuyerLimit {
   static constexpr std::size_t buyers_per_query_max = 256;
 
   // Defines its queries. `live_max`: 0 for no limit. Stop actor() with the node's other actors.
-  BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max);
+  // `counted_ms`: for how long an order can count towards any limit.
+  BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max,
+             DurationMs counted_ms);
 
   [[nodiscard]] bool is_on() const { return is_on_; }
   [[nodiscard]] const caf::actor& actor() const { return actor_; }
@@ -37,6 +40,8 @@ class BuyerLimit {
   void ended(const OrderId& order) const;
   // Reads the buyer's counted orders linearizably, and stops counting those that have ended.
   void recount(const UserId& buyer, Callback<std::monostate> done) const;
+  // Adds to the holder's count, and gives the sum. nullopt: this node does not know it.
+  void count(const CountedHold& hold, Callback<std::optional<HoldCount>> done) const;
 
  private:
   RemoteQueries& queries_;

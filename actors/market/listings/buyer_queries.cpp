@@ -68,7 +68,7 @@ void define_buyer_queries(RemoteQueries& queries) {
       });
 }
 
-void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers,
+void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers, ShardSet shards,
                       DurationMs lag_ms_max, Callback<std::vector<std::vector<OrderId>>> done) {
   using buyer_query::LiveOrder, buyer_query::LiveOrders;
   auto by_buyer = [count = buyers.size(),
@@ -81,8 +81,8 @@ void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers,
     }
     done(std::move(orders));
   };
-  queries.gather({LiveOrders::id, queries.runtime().live_shards(),
-                  query_bytes(LiveOrders{buyers, lag_ms_max})},
+  std::erase_if(shards, [&](ShardNumber shard) { return queries.runtime().is_down(shard); });
+  queries.gather({LiveOrders::id, std::move(shards), query_bytes(LiveOrders{buyers, lag_ms_max})},
                  concatenating<LiveOrder>(std::move(by_buyer)));
 }
 

@@ -28,8 +28,9 @@ LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
 }  // namespace
 
 LimitedReservations::LimitedReservations(caf::actor_system& system, RemoteQueries& queries,
-                                         std::size_t live_max)
-    : door_(queries.door()), live_(std::make_shared<const BuyerLimit>(system, queries, live_max)) {}
+                                         std::size_t live_max, DurationMs counted_ms)
+    : door_(queries.door()),
+      live_(std::make_shared<const BuyerLimit>(system, queries, live_max, counted_ms)) {}
 
 void LimitedReservations::reserve(TicketId id, Ticket::Reserve reservation, AskOptions options,
                                   Callback<Seen<Ticket>> done) {
@@ -119,7 +120,8 @@ Callback<Seen<Order>> LimitedReservations::noting_the_end(OrderId id, Callback<S
   const Runtime& runtime = door_.runtime();
   if (runtime.forwarding)
     return [&runtime, id, done = std::move(done)](Answered<Seen<Order>> answer) {
-      if (!answer || !answer->state->has_ended()) return done(std::move(answer));
+      if (!answer || !answer->state->has_ended() || answer->state->show)
+        return done(std::move(answer));
       const Slot slot = slot_of_buyer(answer->state->buyer);
       const Callback<Told> counted = [answer = std::move(answer), done](const Answered<Told>&) {
         done(answer);
@@ -129,7 +131,7 @@ Callback<Seen<Order>> LimitedReservations::noting_the_end(OrderId id, Callback<S
                                    exactly_once<Told>(runtime, counted));
     };
   return [live = live_, id, done = std::move(done)](Answered<Seen<Order>> answer) {
-    if (answer && answer->state->has_ended()) live->ended(id);
+    if (answer && answer->state->has_ended() && !answer->state->show) live->ended(id);
     done(std::move(answer));
   };
 }
@@ -144,9 +146,10 @@ void LimitedReservations::see(const std::vector<FeedRecord>& records) {
       // Until its ticket has heard of the end, the repeat of a reservation is taken for a live one.
       const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
       if (!event) continue;
-      if (const auto* released = std::get_if<Ticket::Released>(&*event))
+      if (const auto* released = std::get_if<Ticket::Released>(&*event);
+          released && !released->listing.show)
         live_->ended(released->order);
-      else if (const auto* sold = std::get_if<Ticket::Sold>(&*event))
+      else if (const auto* sold = std::get_if<Ticket::Sold>(&*event); sold && !sold->listing.show)
         live_->ended(sold->order);
     }
   }

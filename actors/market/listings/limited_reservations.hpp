@@ -16,9 +16,11 @@ namespace usher {
 class LimitedReservations {
  public:
   // `live_max`: how many live orders one buyer may have; 0 means any number.
-  LimitedReservations(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max);
+  LimitedReservations(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max,
+                      DurationMs counted_ms);
 
   [[nodiscard]] bool is_on() const { return live_->is_on(); }
+  [[nodiscard]] const BuyerLimit& limit() const { return *live_; }
   [[nodiscard]] const caf::actor& actor() const { return live_->actor(); }
 
   void reserve(TicketId id, Ticket::Reserve reservation, AskOptions options,

@@ -8,7 +8,7 @@ namespace usher {
 // Many providers deliver a.b+tag@host to ab@host, so all tagged spellings share their counters.
 // The address without a tag has its own, because anybody can register a tagged one and use those
 // up. Without a tag, dots count except at Gmail, which is known to ignore them.
-MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailKind kind) {
+std::string MailBudget::mailbox_of(std::string_view account_name) {
   const auto at = std::min(account_name.rfind('@'), account_name.size());
   const std::string_view domain = account_name.substr(at);
   const auto tag = std::min(at, account_name.find('+'));
@@ -17,27 +17,35 @@ MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailK
   std::erase_if(key, [](char c) { return c == '"' || c == '\\'; });
   if (tag < at || is_gmail) std::erase(key, '.');
   key.append(tag < at ? "+" : "").append(is_gmail ? "@gmail.com" : domain);
-  key.push_back(static_cast<char>(kind));
+  return key;
+}
 
+MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailKind kind) {
+  const std::string key = mailbox_of(account_name) + static_cast<char>(kind);
   if (const auto found = recent_.find(key); found != recent_.end()) return found->second;
   const auto old = older_.extract(key);
   if (recent_.size() >= counters_max / 2) older_ = std::exchange(recent_, {});
   return recent_[key] = old ? old.mapped() : Counter{};
 }
 
-bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind kind, TimeMs now) {
-  const bool is_link = kind == MailKind::confirm_address || kind == MailKind::reset_password ||
-                       kind == MailKind::change_address;
-  const bool is_caused_by_others =
-      is_link || kind == MailKind::sale || kind == MailKind::transfer_received;
-  if (is_confirmed && !is_caused_by_others) return true;
-  // The account itself limits these, and its aliases must not use up the owner's resets.
-  if (is_confirmed && kind == MailKind::reset_password) return true;
+static bool is_account_link(MailKind kind) {
+  return kind == MailKind::confirm_address || kind == MailKind::reset_password ||
+         kind == MailKind::change_address;
+}
 
+bool MailBudget::is_exempt(bool is_confirmed, MailKind kind) {
+  const bool is_caused_by_others =
+      is_account_link(kind) || kind == MailKind::sale || kind == MailKind::transfer_received;
+  // The account itself limits resets, and its aliases must not use up the owner's.
+  return is_confirmed && (!is_caused_by_others || kind == MailKind::reset_password);
+}
+
+bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind kind, TimeMs now) {
+  if (is_exempt(is_confirmed, kind)) return true;
   const DurationMs window_ms = is_confirmed ? 3'600'000 : 86'400'000;
   Counter& counter = counter_of(account_name, kind);
   if (counter.count == 0 || now - counter.since >= window_ms) counter = {now, 0};
-  if (counter.count >= (is_link ? links_max : notices_max_)) return false;
+  if (counter.count >= (is_account_link(kind) ? links_max : notices_max_)) return false;
   ++counter.count;
   return true;
 }
@@ -54,6 +62,16 @@ std::size_t MailRate::take(std::size_t wanted, TimeMs now) {
   credit_ = std::min(credit_ + elapsed_ms * per_minute_, minute_ms - 1 + burst_ms * per_minute_);
   const std::size_t allowed = std::min(wanted, static_cast<std::size_t>(credit_ / minute_ms));
   credit_ -= static_cast<std::int64_t>(allowed) * minute_ms;
+  return allowed;
+}
+
+std::size_t SharedMailRate::take(std::uint64_t sender, std::size_t wanted, TimeMs now) {
+  std::erase_if(waiting_, [now](const Waiting& each) { return now - each.asked_at > turn_ms_max; });
+  auto own = std::ranges::find(waiting_, sender, &Waiting::sender);
+  if (own == waiting_.end()) own = waiting_.insert(own, {sender, now});
+  own->asked_at = now;
+  const std::size_t allowed = own == waiting_.begin() ? rate_.take(wanted, now) : 0;
+  if (allowed > 0) waiting_.erase(own);
   return allowed;
 }
 

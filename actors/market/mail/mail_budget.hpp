@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 #include "actors/market/domain/accounts/mail.hpp"
 
@@ -18,6 +19,11 @@ class MailBudget {
   static constexpr std::size_t counters_max = 200'000;  // then the older half is forgotten
 
   explicit MailBudget(std::size_t notices_max) : notices_max_(notices_max) {}
+
+  // The same for all spellings that share their counts.
+  [[nodiscard]] static std::string mailbox_of(std::string_view account_name);
+  // Whether take() allows such a mail without counting it.
+  [[nodiscard]] static bool is_exempt(bool is_confirmed, MailKind kind);
 
   // Counts a mail, or returns false if the mailbox has had its limit of that kind: in an hour if
   // the address is confirmed, otherwise in a day. Each kind has its own count, so unwanted mail
@@ -51,6 +57,27 @@ class MailRate {
   const std::int64_t per_minute_;
   std::int64_t credit_ = 0;  // a mail costs as much as a minute has milliseconds
   TimeMs counted_at_ = -60'000;
+};
+
+// One rate for several senders. Those who got nothing are served in turn, so that the backlog of
+// one cannot hold up the mail of another.
+class SharedMailRate {
+ public:
+  // A sender that has not asked for this long loses its turn.
+  static constexpr DurationMs turn_ms_max = 2'000;
+
+  explicit SharedMailRate(std::size_t per_minute) : rate_(per_minute) {}
+
+  [[nodiscard]] std::size_t take(std::uint64_t sender, std::size_t wanted, TimeMs now);
+
+ private:
+  struct Waiting {
+    std::uint64_t sender = 0;
+    TimeMs asked_at = 0;
+  };
+
+  MailRate rate_;
+  std::vector<Waiting> waiting_;
 };
 
 }  // namespace usher

@@ -24,8 +24,8 @@ MailPrinter::MailPrinter(Market& market, RemoteQueries& queries, std::size_t wor
   });
 }
 
-Task<std::string> MailPrinter::print(std::vector<PrintedTicket> tickets) {
-  if (const auto peers = queries_.connected_peers(); !peers.empty()) {
+Task<std::string> MailPrinter::print(std::vector<PrintedTicket> tickets, bool is_busy) {
+  if (const auto peers = queries_.connected_peers(); is_busy && !peers.empty()) {
     const NodeNumber node = peers[turn_++ % peers.size()];
     ByteWriter arguments;
     put(arguments, tickets);

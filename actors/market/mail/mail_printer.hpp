@@ -1,5 +1,6 @@
-// Renders the PDFs of mail. One node sends all mail, so it hands this work to the other nodes in
-// turn. Rendering changes nothing, so it does the work itself if a node does not answer.
+// Renders the PDFs of mail. The leader of a show in demand has much else to do, so a busy sender
+// hands this work to the other nodes in turn. Rendering changes nothing, so it does the work itself
+// if a node does not answer.
 #pragma once
 
 #include <atomic>
@@ -17,14 +18,14 @@ class RemoteQueries;
 
 class MailPrinter {
  public:
-  // The sender has at most `mail.workers` PDFs under way, so only abandoned ones fill the queue.
+  // A sender has at most `mail.workers` PDFs under way.
   static constexpr std::size_t queue_max = 64;
 
   // Defines its query, so construct it before the node starts. Destroy it after the node has
   // stopped.
   MailPrinter(Market& market, RemoteQueries& queries, std::size_t workers);
 
-  Task<std::string> print(std::vector<PrintedTicket> tickets);
+  Task<std::string> print(std::vector<PrintedTicket> tickets, bool is_busy);
   void stop() { pool_.stop(); }
   // The number that this node has rendered.
   [[nodiscard]] std::uint64_t printed() const { return printed_; }

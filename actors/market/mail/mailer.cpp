@@ -7,8 +7,10 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/leader_calls.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/mail/mail_layout.hpp"
+#include "actors/market/mail/mail_limits.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "base/hex.hpp"
@@ -63,13 +65,19 @@ Mailer::Mailer(Market& market, MailPrinter& printer, MailerOptions options, Mail
       gauges_(gauges),
       transport_(options_.transport),
       workers_(options_.workers),
-      budget_(options_.per_address_max),
-      rate_(options_.per_minute_max) {
+      shards_(market.leaders.runtime()) {
   thread_ = std::thread{[this] {
     const auto until_stopped = asio::make_work_guard(loop_);
     run().start([this](const Answered<std::monostate>&) { loop_.stop(); });
     loop_.run();
   }};
+}
+
+void Mailer::wake() {
+  if (has_new_mail_.exchange(true)) return;
+  asio::post(loop_, [this] {
+    if (awaits_mail_) wake_.cancel();
+  });
 }
 
 void Mailer::stop() {
@@ -111,37 +119,58 @@ Mailer::Step Mailer::run() {
     if (--draining_ == 0) wake_.cancel();
   };
   while (!is_stopping_) {
-    co_await attempt(refill());
+    const auto refilled = co_await attempt(refill());
     const bool is_idle = due_.empty();
     if (is_idle) failures_in_a_row_ = 0;
-    const std::size_t allowed = rate_.take(due_.size(), mailer_steady_ms());
+    const auto turn =
+        co_await attempt(on_loop(call_.market.mail_limits.take_turn(call_, due_.size())));
+    const std::size_t allowed = std::min(turn.value_or(0), due_.size());
     due_.erase(due_.begin() + static_cast<std::ptrdiff_t>(allowed), due_.end());
     draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
     for (std::size_t left = draining_; left > 0; --left) drain().start(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
-    // Reading the outbox asks every shard, so only a backlog is read again at once.
+    // Only a backlog is read again at once, so that the mails of a sale share their reads.
     if (is_stopping_ ||
         (allowed > 0 && gauges_.waiting >= mails_per_round && failures_in_a_row_ == 0))
       continue;
     const DurationMs pause =
         std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
-    co_await sleep(pause);
+    if (refilled && gauges_.waiting == 0) {
+      co_await await_mail();
+    } else {
+      co_await sleep(pause);
+    }
   }
+  co_return {};
+}
+
+// An empty outbox fills only by a commit, or when this node takes over a shard. Below cluster
+// version 14 the sender does not see every commit.
+Mailer::Step Mailer::await_mail() {
+  awaits_mail_ = true;
+  while (!has_new_mail_ && !is_stopping_ && shards_.update(mailer_steady_ms()) == read_shards_) {
+    co_await sleep(outbox_poll_ms);
+    if (!all_nodes_read_release_0_5()) break;
+  }
+  awaits_mail_ = false;
   co_return {};
 }
 
 Mailer::Step Mailer::refill() {
   due_.clear();
-  if (!options_.is_leader()) {
+  has_new_mail_ = false;
+  read_shards_ = shards_.update(mailer_steady_ms());
+  if (read_shards_.empty()) {
     gauges_.waiting = 0;
     co_return {};
   }
-  auto page = co_await on_loop(call_.market.outbox.next(mails_per_round));
-  if (page.rows.size() < mails_per_round) {
-    gauges_.waiting = page.rows.size();
-  } else if (mailer_steady_ms() >= count_at_) {
+  const ShardSet only = call_.market.leaders.runtime().forwarding ? read_shards_ : ShardSet{};
+  auto page = co_await on_loop(call_.market.outbox.next(mails_per_round, only));
+  const bool is_whole = page.rows.size() < mails_per_round;
+  if (is_whole || gauges_.waiting < page.rows.size()) gauges_.waiting = page.rows.size();
+  if (!is_whole && mailer_steady_ms() >= count_at_) {
     count_at_ = mailer_steady_ms() + outbox_count_ms;
-    const auto size = co_await attempt(on_loop(call_.market.outbox.size()));
+    const auto size = co_await attempt(on_loop(call_.market.outbox.size(only)));
     if (size) gauges_.waiting = *size;
   }
   for (MailRow& row : page.rows) {
@@ -154,9 +183,10 @@ Mailer::Step Mailer::refill() {
 }
 
 Mailer::Step Mailer::drain() {
-  while (!due_.empty() && !is_stopping_ && options_.is_leader()) {
+  while (!due_.empty() && !is_stopping_) {
     const MailRow mail = std::move(due_.front());
     due_.pop_front();
+    if (!shards_.still_has(mail.id.slot())) continue;
     std::optional<Mail::Command> result;
     if (auto earlier = unrecorded_.extract(mail.id)) result = std::move(earlier.mapped());
     if (!result) {
@@ -239,8 +269,9 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const Email name = mail.state.address ? Email{mailbox_name(email)} : recipient->name;
   const bool is_confirmed = recipient->account.confirmed && name == recipient->name;
-  if (!budget_.take(name.text, is_confirmed, request.kind, mailer_steady_ms()))
-    co_return limited(request.kind);
+  const BudgetedMail budgeted{name.text, is_confirmed, request.kind};
+  const bool is_allowed = co_await on_loop(MailLimits::take(call_, budgeted));
+  if (!is_allowed) co_return limited(request.kind);
 
   MailMessage message = compose(mail, *recipient, *address, facts, *brand);
   const auto delivered = co_await attempt(deliver(std::move(message), facts.tickets));
@@ -252,7 +283,7 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
     co_return failed(MailOutcome::rejected, error->what);
   }
   if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
-  budget_.give_back(name.text, request.kind);
+  co_await attempt(on_loop(MailLimits::give_back(call_, budgeted)));
   const Mail::Command retry = Mail::Defer{error->what};
   co_return retry;
 }
@@ -320,7 +351,8 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
 
 Task<std::optional<MailError>> Mailer::deliver(MailMessage message,
                                                std::vector<PrintedTicket> tickets) {
-  if (!tickets.empty()) message.pdf = co_await on_loop(printer_.print(std::move(tickets)));
+  const bool is_busy = gauges_.waiting > options_.workers;
+  if (!tickets.empty()) message.pdf = co_await on_loop(printer_.print(std::move(tickets), is_busy));
   using Result = std::optional<MailError>;
   const auto send_on_worker = [&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(send(message)); });

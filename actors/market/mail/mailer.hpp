@@ -1,6 +1,5 @@
-// Sends the outbox. In a cluster only the leader of the first live shard does, so the back-off and
-// the limits per address need no coordination. A crash between sending a mail and recording that
-// repeats it, with the same Message-ID.
+// Sends the outbox of the shards that this node leads, within the cluster's MailLimits. A crash
+// between sending a mail and recording that repeats it, with the same Message-ID.
 #pragma once
 
 #include <asio/io_context.hpp>
@@ -9,15 +8,14 @@
 #include <asio/thread_pool.hpp>
 #include <atomic>
 #include <deque>
-#include <functional>
 #include <map>
 #include <string>
 #include <thread>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_facts.hpp"
 #include "actors/market/mail/mail_printer.hpp"
+#include "actors/market/mail/mail_shards.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "actors/market/mail/transport.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
@@ -34,9 +32,6 @@ struct MailerOptions {
   Currency currency = usd;
   DurationMs step_ms = 0;  // for each read and write of the shop
   std::size_t workers = 1;
-  std::size_t per_address_max = 0;
-  std::size_t per_minute_max = 0;  // 0: no limit
-  std::function<bool()> is_leader;
 };
 
 struct MailGauges {
@@ -52,6 +47,8 @@ class Mailer {
   Mailer(Market& market, MailPrinter& printer, MailerOptions options, MailGauges& gauges);
   ~Mailer() { stop(); }
 
+  // Any thread calls this when a commit has queued mail.
+  void wake();
   // Late answers from actors still refer to the mailer, so destroy it after the node has stopped.
   void stop();
 
@@ -59,6 +56,7 @@ class Mailer {
   using Step = Task<>;
 
   Step run();
+  Step await_mail();
   Step refill();
   Step drain();
   // What to record. It fails if the shop could not be read.
@@ -83,16 +81,18 @@ class Mailer {
   MailTransport transport_;
   asio::io_context loop_;
   asio::thread_pool workers_;
+  std::atomic<bool> has_new_mail_{false};  // since the last refill() began
 
   // Only the loop's thread uses these.
   asio::steady_timer wake_{loop_}, give_up_{loop_};
-  MailBudget budget_;
-  MailRate rate_;
+  MailShards shards_;
+  ShardSet read_shards_;  // by the last refill()
   std::deque<MailRow> due_;
   std::map<MailId, Mail::Command> unrecorded_;  // results that could not be written yet
   std::size_t draining_ = 0;
   unsigned failures_in_a_row_ = 0;
   TimeMs count_at_ = 0;  // steady time
+  bool awaits_mail_ = false;
   bool is_stopping_ = false;
 
   std::thread thread_;

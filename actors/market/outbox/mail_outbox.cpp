@@ -123,11 +123,12 @@ Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions op
   return ask_aggregate<Mail>(queries_.door(), id, std::move(command), options);
 }
 
-Task<Page<MailRow>> MailOutbox::next(std::size_t limit) const {
+Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const Runtime& runtime = queries_.runtime();
-  const auto urgent = co_await read_list(queries_, runtime, outbox_query::OutboxLane{true, limit});
-  auto page = co_await read_list(queries_, runtime, outbox_query::OutboxLane{false, limit});
+  const auto urgent =
+      co_await read_list(queries_, runtime, outbox_query::OutboxLane{true, limit}, shards);
+  auto page = co_await read_list(queries_, runtime, outbox_query::OutboxLane{false, limit}, shards);
   page.rows.insert(page.rows.begin(), urgent.rows.begin(), urgent.rows.end());
   co_return page;
 }
@@ -149,9 +150,10 @@ Task<bool> MailOutbox::has_tickets_for(UserId user) const {
   co_return !page.rows.empty();
 }
 
-Task<std::uint64_t> MailOutbox::size() const {
+Task<std::uint64_t> MailOutbox::size(ShardSet shards) const {
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-  const auto sizes = co_await read_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{});
+  const auto sizes =
+      co_await read_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{}, shards);
   co_return std::accumulate(sizes.rows.begin(), sizes.rows.end(), std::uint64_t{0});
 }
 

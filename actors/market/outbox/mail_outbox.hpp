@@ -1,11 +1,13 @@
 // The mail that waits to be sent. Calls fail as unavailable until every node can read mail records.
-// next() and size() leave out the shards that are down.
+// next() and size() leave out the shards that are down, and read only `shards` unless that is
+// empty.
 #pragma once
 
 #include <cstdint>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
+#include "persistence/journal.hpp"
 
 namespace usher {
 
@@ -21,14 +23,14 @@ class MailOutbox {
 
   Task<Seen<Mail>> ask(MailId id, Mail::Command command, AskOptions options) const;
   // Up to `limit` urgent mails and then up to `limit` others, each by due time.
-  Task<Page<MailRow>> next(std::size_t limit) const;
+  Task<Page<MailRow>> next(std::size_t limit, ShardSet shards = {}) const;
   // What was refused or has expired, newest first. Empty below cluster version 13.
   Task<Page<MailRow>> failed(PageRequest page) const;
   // Also what was sent, newest first. Releases up to 0.3.0 listed no mail under its order.
   Task<Page<MailRow>> mail_of(OrderId order, PageRequest page) const;
   // Whether a waiting mail delivers tickets to the user. It reads the whole outbox of every shard.
   Task<bool> has_tickets_for(UserId user) const;
-  Task<std::uint64_t> size() const;
+  Task<std::uint64_t> size(ShardSet shards = {}) const;
 
  private:
   RemoteQueries& queries_;

@@ -1,6 +1,8 @@
 #include "actors/market/sales/caf_orders.hpp"
 
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/core/leader_calls.hpp"
+#include "actors/market/core/local_reads.hpp"
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/sales/order_queries.hpp"
@@ -27,11 +29,20 @@ Refusal not_awaited() {
   return refusal;
 }
 
+// The seats of an order are sold in one commit, so one of them tells.
+bool are_seats_sold(const Runtime& runtime, const OrderId& id, const Order::State& order) {
+  if (order.status != Order::Status::complete || !order.returns.empty() || order.resale)
+    return false;
+  const auto seat = committed_here<Ticket>(runtime, order.show->seats.back().ticket);
+  return seat && seat->state->hold && seat->state->hold->order == id && seat->state->hold->sold;
+}
+
 // CafOrders::with_ticket for an order of a show.
 void when_seats_settled(const Runtime& runtime, OrderId id, const Seen<Order>& order,
                         TimeMs deadline, Callback<Seen<Order>> done) {
   Allocator::Settle settle{id, Order::outcome_for_seats(*order.state)};
-  if (runtime.clock.now_ms() - settle.outcome.tickets.back().ended_at >= told_within_ms)
+  if (runtime.clock.now_ms() - settle.outcome.tickets.back().ended_at >= told_within_ms ||
+      are_seats_sold(runtime, id, *order.state))
     return done(order);
   auto settled = [order, done = std::move(done)](const Answered<Seen<Allocator>>& heard) {
     if (!heard) return done(failed_with(Failure::unknown));
@@ -76,11 +87,11 @@ Page<R> without_checks(Page<TicketChecked<R>> checked) {
 CafOrders::CafOrders(Market& market, RemoteQueries& queries, const ListReaders& readers,
                      LimitedReservations& reservations, const MarketOptions& options,
                      PaymentParts payments)
-    : queries_(queries),
+    : market_(market),
+      queries_(queries),
       door_(queries.door()),
       readers_(readers),
       reservations_(reservations),
-      options_(options),
       payments_(market, *this, queries, readers, options, std::move(payments)) {
   using namespace order_query;
   define_lists<OrdersOf, OrderHistory, UnsettledOrders, SalesOf, AllOrders, OrderByReference>(
@@ -143,12 +154,10 @@ Task<Seen<Order>> CafOrders::pay(OrderId id, Order::StartPayment start, AskOptio
   auto complete = co_await payments_.add_terms(id, std::move(start), options.deadline);
   options.deadline = deadline.seen_at(now());
 
-  const auto waiting = awaited_;
-  const bool waits = waiting->fetch_add(1) < options_.payments_awaited_max;
-  if (!waits) waiting->fetch_sub(1);
-  const auto awaited = waits ? std::optional{payment} : std::nullopt;
+  auto permit = market_.leaders.permit_to_wait();
+  const auto awaited = permit ? std::optional{payment} : std::nullopt;
   auto answer = co_await attempt(ask_until(id, std::move(complete), awaited, options));
-  if (waits) waiting->fetch_sub(1);
+  permit.reset();
 
   if (!answer) co_return answer;
   if (!PaymentSettled{payment}.holds(*answer)) co_return tl::unexpected(not_awaited());

@@ -1,9 +1,6 @@
 // OrderService over the actors.
 #pragma once
 
-#include <atomic>
-#include <memory>
-
 #include "actors/market/core/task.hpp"
 #include "actors/market/listings/limited_reservations.hpp"
 #include "actors/market/sales/caf_payments.hpp"
@@ -36,15 +33,12 @@ class CafOrders final : public OrderService {
   [[nodiscard]] Callback<Seen<Order>> with_ticket(OrderId id, TimeMs deadline,
                                                   Callback<Seen<Order>> done) const;
 
+  Market& market_;
   RemoteQueries& queries_;
   Door& door_;
   const ListReaders& readers_;
   LimitedReservations& reservations_;
-  const MarketOptions& options_;
   CafPayments payments_;
-  // Calls of pay() that wait for an outcome. Their tasks may outlive this object.
-  const std::shared_ptr<std::atomic<std::size_t>> awaited_ =
-      std::make_shared<std::atomic<std::size_t>>(0);
 };
 
 }  // namespace usher

@@ -8,6 +8,7 @@
 #include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/core/local_reads.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -15,6 +16,7 @@
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -105,6 +107,9 @@ Task<Order::StartPayment> CafPayments::add_terms(OrderId order, Order::StartPaym
   if (pays_seller) return add_payout_terms(order, std::move(start), deadline);
   if (mode == PaymentMode::sandbox)
     return answered<Order::StartPayment>(std::move(start));  // no money is at stake
+  if (const auto known = committed_here<Order>(queries_.runtime(), order);
+      known && !known->state->resale)
+    return answered<Order::StartPayment>(std::move(start));
   return if_offer_stands(market_, order, std::move(start), deadline);
 }
 
@@ -191,7 +196,7 @@ Task<Seen<Order>> CafPayments::sync(PaymentLocation payment, SyncTopic topic, Ti
   for (;;) {
     if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
     const KeptDeadline kept{deadline, market_.now()};
-    const auto seen = co_await orders_.get(payment.order, deadline);
+    const auto seen = co_await current_order(Invocation::until(market_, deadline), payment.order);
     const Order::Payment* found = seen.state->find_payment(payment.payment);
     if (!found) co_return rejected_as(Rejection::not_found);
     const auto endpoint = read_for(*found, topic);

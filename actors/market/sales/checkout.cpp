@@ -1,12 +1,12 @@
 #include "actors/market/sales/checkout.hpp"
 
-#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -50,78 +50,24 @@ struct Reserving {
   }
 };
 
-// The order that an earlier request placed under this key, or else `refusal`. It writes nothing,
-// because only a key that is already claimed has version 1.
-Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal) {
-  const RequestKey::Command repeat = RequestKey::Claim{key.fingerprint, {}};
-  const AskOptions if_claimed{.deadline = call.deadline(), .if_version = 1};
-  const auto claimed = co_await attempt(call.market.request_keys.ask(key.id, repeat, if_claimed));
-  if (!claimed)
-    co_return tl::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
-                                                                           : claimed.error()};
-  const OrderId id{claimed->state->id};
-  if (is_visitor(call.user())) call.caller = guest_of(id);
-  const auto order = co_await attempt(read_own_order(call, id));
-  if (order) co_return PlacedOrder{id, *order};
-  co_return tl::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
-                                                                                : order.error()};
-}
-
-// A repeated request finds its order, even if that has used the code up.
-Task<PlacedOrder> allocate(Invocation call, ShowId show, Allocator::Hold hold,
-                           std::optional<FoundCode> code) {
-  const OrderId id = hold.order;
-  const UserId buyer = hold.buyer;
-  auto holding = code ? hold_with_code(call, show, std::move(hold), *code)
-                      : call.market.allocation.allocate(show, Allocator::Command{std::move(hold)},
-                                                        call.deadline());
-  const auto held = co_await attempt(std::move(holding));
-  if (held)
-    co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
-  if (!code || !std::holds_alternative<Rejection>(held.error().why))
-    co_return tl::unexpected{held.error()};
-  const auto known = co_await attempt(call.market.orders.get(id, call.deadline()));
-  if (known && known->state->buyer == buyer) co_return PlacedOrder{id, *known};
-  const bool has_failed = !known && std::holds_alternative<Failure>(known.error().why);
-  co_return tl::unexpected{has_failed ? known.error() : held.error()};
-}
-
-Task<> require_confirmed(Invocation call) {
-  const auto account = co_await attempt(call.market.accounts.account_of(call.user()));
-  if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{account.error()};
-  if (!account || !account->state.confirmed) co_return rejected_as(Rejection::account_required);
-  co_return {};
+Task<PlacedOrder> as_placed_order(Task<ShowOrder> placing) {
+  auto result = co_await std::move(placing);
+  co_return PlacedOrder{result.id, std::move(result.order)};
 }
 
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
-  Market& market = call.market;
   const ShowId show = checkout.wanted.show_id();
-  const bool queues = !is_resale && !(checkout.code && checkout.code->opens_presale(market.now()));
-  if (queues) {
-    const auto admitted =
-        co_await attempt(market.rooms.require_admission(call, show, checkout.queue_token));
-    if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
-      co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
-    if (!admitted) co_return tl::unexpected{admitted.error()};
-  }
-
-  const OrderId drawn = market.ids.new_order_id(show.slot());
-  const auto claimed = co_await claim(market, checkout.once, drawn.bytes());
-  const OrderId id{claimed.id};
-  Allocator::Hold hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
-  if (checkout.guest) hold.buyer = guest_of(id);
-  hold.guest = checkout.guest;
-  hold.terms = checkout.terms;
-  auto placed = co_await attempt(allocate(call, show, hold, checkout.code));
-  // Few shows ask for it, so the account is only read then.
-  if (!placed && is(placed.error(), Rejection::account_required) && !checkout.guest) {
-    co_await require_confirmed(call);
-    hold.is_confirmed = true;
-    placed = co_await attempt(allocate(call, show, std::move(hold), checkout.code));
-  }
-  if (placed && queues) market.rooms.note_order_placed(call, show);
-  co_return placed;
+  const bool queues =
+      !is_resale && !(checkout.code && checkout.code->opens_presale(call.market.now()));
+  ShowOrderRequest request{show,
+                           {call.market.ids.new_order_id(show.slot()), call.user(),
+                            std::move(checkout.wanted.items), checkout.hold_ms},
+                           checkout.once.key,
+                           std::move(checkout.code)};
+  request.hold.guest = std::move(checkout.guest);
+  request.hold.terms = checkout.terms;
+  if (queues) request.queue_token = std::move(checkout.queue_token);
+  return as_placed_order(order_at_leader(std::move(call), std::move(request)));
 }
 
 // The ticket of a seat that nobody has held yet does not exist.
@@ -152,19 +98,16 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
 
 // Concurrent orders for different shows all pass the first check, so it is repeated afterwards.
 Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
-  const DurationMs hold_ms = checkout.hold_ms;
   const auto network = checkout.guest ? std::optional{checkout.guest->guest.network} : std::nullopt;
-  const auto require_room = [&](std::uint64_t places) {
-    return network ? call.market.holds.require_room_for_guests(call, *network, places, hold_ms)
-                   : call.market.holds.require_room(call, places, hold_ms);
-  };
-  const auto room = co_await attempt(require_room(checkout.wanted.places()));
+  WantedHold wanted{checkout.wanted.show_id().slot(), checkout.wanted.places(), checkout.hold_ms,
+                    network};
+  const auto room = co_await attempt(call.market.holds.require_room(call, wanted));
   if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
-    co_return co_await earlier_order_or(call, *checkout.once.key, room.error());
+    co_return co_await as_placed_order(earlier_order_or(call, *checkout.once.key, room.error()));
   if (!room) co_return tl::unexpected{room.error()};
   auto placed = co_await hold_places(call, std::move(checkout));
-  if (!network && call.market.rules.unpaid_places_max == 0) co_return placed;
-  const auto within = co_await attempt(require_room(0));
+  wanted.is_placed = true;
+  const auto within = co_await attempt(call.market.holds.require_room(call, wanted));
   if (within || !is(within.error(), Rejection::too_many_unpaid_places)) co_return placed;
   const Order::Command cancel = Order::Cancel{network ? guest_of(placed.id) : call.user()};
   const auto cancelled =
@@ -197,13 +140,16 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter) {
   const ShowId show = checkout.wanted.show_id();
   co_await show_summary_for(call, Action::sell_at_counter, show);
-  const OrderId drawn = call.market.ids.new_order_id(show.slot());
-  const auto claimed = co_await claim(call.market, checkout.once, drawn.bytes());
-  const OrderId id{claimed.id};
-  Allocator::Hold hold{id, guest_of(id), std::move(checkout.wanted.items), checkout.hold_ms};
+  ShowOrderRequest request{show,
+                           {call.market.ids.new_order_id(show.slot()),
+                            {},
+                            std::move(checkout.wanted.items),
+                            checkout.hold_ms},
+                           checkout.once.key,
+                           std::move(checkout.code)};
   counter.sale.member = call.caller.user.value_or(UserId{});
-  hold.counter = std::move(counter);
-  co_return co_await allocate(call, show, std::move(hold), checkout.code);
+  request.hold.counter = std::move(counter);
+  co_return co_await as_placed_order(order_at_leader(call, std::move(request)));
 }
 
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
@@ -231,29 +177,35 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
   co_return joined;
 }
 
-Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted) {
+Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key) {
   Market& market = call.market;
-  if (wanted.terms) {
-    const Order::Command accept = Order::AcceptTerms{call.user(), *wanted.terms};
-    co_await market.orders.ask(wanted.order, accept, call.ask_options());
-  }
-  const auto allowed = co_await attempt(
-      market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
-  if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
-    co_return tl::unexpected{allowed.error()};
-  if (!allowed) {
-    // The repeat of a known payment tries no new card, and gets its first outcome.
-    const auto known = co_await market.orders.get(wanted.order, call.deadline());
-    if (!known.state->find_payment(wanted.payment)) {
+  // A second turn follows only if the key names an earlier payment.
+  for (;; key.reset()) {
+    const auto allowed = co_await attempt(
+        market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
+    if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
+      co_return tl::unexpected{allowed.error()};
+    PaymentRequest request{
+        wanted.order, wanted.payment, wanted.token, wanted.terms, key, /*must_be_known=*/!allowed};
+    const auto paid = co_await attempt(pay_at_leader(call, std::move(request), wanted.wait_ms));
+    if (allowed)
+      market.declines.end_attempt(
+          wanted.payment, call.user(),
+          paid.map([](const PaymentReply& reply) { return reply.order.value_or(Seen<Order>{}); }),
+          market.now());
+    if (!paid && !allowed && is(paid.error(), Rejection::too_many_declines)) {
       market.declines.note_refusal();
       co_return tl::unexpected{allowed.error()};
     }
+    if (!paid) co_return tl::unexpected{paid.error()};
+    if (paid->order) co_return PaymentResult{paid->payment, *paid->order};
+    wanted.payment = paid->payment;
   }
-  const Order::StartPayment start{wanted.payment, call.user(), wanted.token};
-  const AskOptions options{market.now() + wanted.wait_ms, std::nullopt};
-  auto order = co_await attempt(market.orders.pay(wanted.order, start, options));
-  if (allowed) market.declines.end_attempt(wanted.payment, call.user(), order, market.now());
-  co_return order;
+}
+
+Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted) {
+  auto paid = co_await pay_once(std::move(call), std::move(wanted), std::nullopt);
+  co_return std::move(paid.order);
 }
 
 Task<> require_terms(Invocation call, ShopFileId terms) {

@@ -81,6 +81,14 @@ struct PaymentAttempt {
 // OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
 Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted);
 
+struct PaymentResult {
+  PaymentId payment;
+  Seen<Order> order;
+};
+// The same under a client's key. A repeat gets the payment of the first request, not
+// `wanted.payment`.
+Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key);
+
 // Rejected as not_found unless the shop has or had these terms.
 Task<> require_terms(Invocation call, ShopFileId terms);
 

@@ -1,44 +1,18 @@
 #include "actors/market/sales/decline_limit.hpp"
 
-#include <caf/actor_system.hpp>
-#include <caf/event_based_actor.hpp>
-#include <caf/send.hpp>
-
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/serial_actor.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/runtime/exactly_once.hpp"
-#include "actors/runtime/messages.hpp"
-
-namespace usher {
-
-struct DeclineStep {
-  std::function<void(DeclineGuard&)> run;
-};
-
-}  // namespace usher
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::DeclineStep)
 
 namespace usher {
 namespace {
-
-caf::behavior decline_actor(caf::event_based_actor* self, const Runtime* runtime,
-                            const std::shared_ptr<DeclineGuard>& guard) {
-  needs_a_restart(self, *runtime, "the decline limit");
-  return {
-      [guard](const DeclineStep& step) { step.run(*guard); },
-      [self](Stop) {
-        self->quit();
-        return Stopped{};
-      },
-  };
-}
 
 DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const PaymentId& id) {
   using Outcome = DeclineGuard::Outcome;
   if (!order)
     return std::holds_alternative<Failure>(order.error().why) ? Outcome::unknown : Outcome::settled;
-  const Order::Payment* payment = order->state->find_payment(id);
+  const Order::Payment* payment = order->state ? order->state->find_payment(id) : nullptr;
   return payment && payment->is_challenged() ? Outcome::challenged : Outcome::settled;
 }
 
@@ -46,14 +20,15 @@ DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const 
 
 DeclineLimit::DeclineLimit(caf::actor_system& system, const Runtime& runtime, MarketGauges& gauges,
                            const DeclineLimits& limits, DeclineGuard::Tell tell)
-    : runtime_(runtime), gauges_(gauges) {
-  if (!limits.is_off())
-    actor_ = system.spawn<caf::lazy_init>(decline_actor, &runtime,
-                                          std::make_shared<DeclineGuard>(limits, std::move(tell)));
+    : runtime_(runtime),
+      gauges_(gauges),
+      guard_(std::make_shared<DeclineGuard>(limits, std::move(tell))) {
+  if (!limits.is_off()) actor_ = spawn_serial_actor(system, runtime, "the decline limit");
 }
 
-void DeclineLimit::post(std::function<void(DeclineGuard&)> step) const {
-  if (actor_) caf::anon_send(actor_, DeclineStep{std::move(step)});
+template <class Step>
+void DeclineLimit::post(Step step) const {
+  if (actor_) run_on(actor_, [guard = guard_, step = std::move(step)] { step(*guard); });
 }
 
 Task<> DeclineLimit::begin_attempt(PaymentId payment, UserId buyer, std::string address,

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <caf/actor.hpp>
-#include <functional>
+#include <memory>
 #include <string>
 
 #include "actors/market/core/options.hpp"
@@ -24,6 +24,7 @@ class DeclineLimit {
   // After a success, end_attempt() must follow. Rejection: too_many_declines, with the time to
   // wait.
   Task<> begin_attempt(PaymentId payment, UserId buyer, std::string address, TimeMs now) const;
+  // An order without a state means that the payment was not tried.
   void end_attempt(PaymentId payment, UserId buyer, const Answered<Seen<Order>>& order,
                    TimeMs now) const;
   void note_refusal() const { ++gauges_.payments_limited; }
@@ -33,10 +34,12 @@ class DeclineLimit {
   void hear(const std::string& news) const;
 
  private:
-  void post(std::function<void(DeclineGuard&)> step) const;
+  template <class Step>
+  void post(Step step) const;
 
   const Runtime& runtime_;
   MarketGauges& gauges_;
+  const std::shared_ptr<DeclineGuard> guard_;  // only the actor uses it
   caf::actor actor_;
 };
 

@@ -6,11 +6,13 @@
 #include <vector>
 
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
+#include "actors/market/listings/buyer_limit.hpp"
 
 namespace usher {
 namespace hold_query {
@@ -133,8 +135,23 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
 }  // namespace
 }  // namespace hold_query
 
-HoldLimits::HoldLimits(RemoteQueries& queries) : queries_(queries) {
+struct HoldLimits::CountAtHome {
+  static constexpr CallNumber number = CallNumber::count_hold;
+  static constexpr CallKind kind = CallKind::reads;  // counting twice keeps an upper bound true
+  using Result = std::optional<HoldCount>;
+  CountedHold hold;
+
+  [[nodiscard]] Slot slot() const { return hold.holder.slot(); }
+  static Task<Result> run(const Invocation& call, CountAtHome request) {
+    return from_callback<Result>(
+        std::bind_front(&BuyerLimit::count, &call.market.holds.counts_, request.hold));
+  }
+};
+
+HoldLimits::HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLimit& counts)
+    : queries_(queries), counts_(counts) {
   define_lists<hold_query::RecentHolds, hold_query::OpenWishes>(queries, queries.runtime());
+  calls.define<CountAtHome>();
 }
 
 bool HoldLimits::are_on(const ShopRules& rules) {
@@ -142,30 +159,43 @@ bool HoldLimits::are_on(const ShopRules& rules) {
          all_nodes_read_release_0_4();
 }
 
-Task<> HoldLimits::require_room(Invocation call, std::uint64_t places, DurationMs hold_ms) const {
-  const ShopRules& rules = call.market.rules;
-  if (!are_on(rules)) co_return {};
-  const TimeMs now = call.market.now();
-  const hold_query::RecentHolds query{call.user(), now - std::max(rules.repeat_window_ms, hold_ms)};
-  const auto orders = co_await read_list(queries_, queries_.runtime(), query);
-  co_return hold_query::judge(rules, orders.rows, places, now);
+// An order is counted before it is placed, in case this node fails, and again afterwards, in case
+// the home has loaded its counts meanwhile.
+Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules,
+                                                WantedHold wanted) const {
+  const Runtime& runtime = queries_.runtime();
+  const CountAtHome request{
+      {HolderKey::of(wanted.network.value_or(call.user())),
+       HoldCount::in(runtime.shards.shard_of(wanted.slot), 1, wanted.places)}};
+  const auto sum = co_await at_leader(std::move(call), request);
+  const bool has_places =
+      rules.unpaid_places_max == 0 || (sum && sum->places <= rules.unpaid_places_max);
+  const bool has_orders = rules.repeated_holds_max == 0 || wanted.is_placed ||
+                          (sum && sum->orders <= rules.repeated_holds_max);
+  if (has_places && has_orders) co_return std::nullopt;
+  co_return sum&& runtime.forwarding ? sum->shards_among(runtime.shards.count()) : ShardSet{};
 }
 
-Task<> HoldLimits::require_room_for_guests(Invocation call, UserId network, std::uint64_t places,
-                                           DurationMs hold_ms) const {
+Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   constexpr std::size_t buyers_per_network = 4;
   ShopRules rules = call.market.rules;
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
-  if (rules.guest_places_max == 0)
-    co_return rejected_as(Rejection::account_required, "Sign in to order from this shop");
-  rules.unpaid_places_max = rules.guest_places_max;
-  rules.repeated_holds_max *= buyers_per_network;
+  if (wanted.network) {
+    if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
+    if (rules.guest_places_max == 0)
+      co_return rejected_as(Rejection::account_required, "Sign in to order from this shop");
+    rules.unpaid_places_max = rules.guest_places_max;
+    rules.repeated_holds_max *= buyers_per_network;
+  }
+  if (!are_on(rules)) co_return {};
+  const auto shards = co_await count(call, rules, wanted);
+  if (!shards) co_return {};
   const TimeMs now = call.market.now();
-  const hold_query::RecentHolds query{network, now - std::max(rules.repeat_window_ms, hold_ms),
-                                      true};
-  const auto orders = co_await read_list(queries_, queries_.runtime(), query);
-  auto room = hold_query::judge(rules, orders.rows, places, now);
-  if (!room)
+  const hold_query::RecentHolds query{wanted.network.value_or(call.user()),
+                                      now - std::max(rules.repeat_window_ms, wanted.hold_ms),
+                                      wanted.network.has_value()};
+  const auto orders = co_await read_list(queries_, queries_.runtime(), query, *shards);
+  auto room = hold_query::judge(rules, orders.rows, wanted.is_placed ? 0 : wanted.places, now);
+  if (!room && wanted.network)
     room.error().detail =
         "Guests at your network address have too many unpaid orders. Sign in to order, or try "
         "again later";
@@ -174,12 +204,17 @@ Task<> HoldLimits::require_room_for_guests(Invocation call, UserId network, std:
 
 Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const {
   const ShopRules& rules = call.market.rules;
-  if (!are_on(rules) || rules.unpaid_places_max == 0)
-    co_return co_await require_room(call, places, 0);
-  const hold_query::OpenWishes query{call.user(), show, call.market.now()};
-  const auto wishes = co_await read_list(queries_, queries_.runtime(), query);
+  if (!are_on(rules)) co_return {};
+  const WantedHold wanted{show.slot(), places};
+  const auto shards = co_await count(call, rules, wanted);
+  if (!shards) co_return {};
+  const TimeMs now = call.market.now();
+  const hold_query::OpenWishes others{call.user(), show, now};
+  const auto wishes = co_await read_list(queries_, queries_.runtime(), others, *shards);
   const auto awaited = std::reduce(wishes.rows.begin(), wishes.rows.end());
-  auto room = co_await attempt(require_room(call, places + awaited, 0));
+  const hold_query::RecentHolds recent{call.user(), now - rules.repeat_window_ms};
+  const auto orders = co_await read_list(queries_, queries_.runtime(), recent, *shards);
+  auto room = hold_query::judge(rules, orders.rows, places + awaited, now);
   if (!room && awaited > 0 && is(room.error(), Rejection::too_many_unpaid_places))
     room.error().detail = "You can hold or wait for at most " +
                           std::to_string(rules.unpaid_places_max) +

@@ -1,34 +1,49 @@
-// The limits on what one buyer holds without paying (ShopRules). They are counted from the buyer's
-// stored orders, so they hold across shows, nodes and restarts. They apply from cluster version 13.
+// The limits on what one buyer holds without paying (ShopRules). They hold across shows, nodes and
+// restarts, and apply from cluster version 13. The buyer's home slot has an upper bound
+// (listings/hold_counts.hpp), and stored orders are read only if that exceeds a limit.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "actors/market/core/task.hpp"
+#include "actors/market/listings/hold_counts.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
 
+class BuyerLimit;
 class RemoteQueries;
+
+struct WantedHold {
+  Slot slot = 0;  // of the order
+  std::uint64_t places = 0;
+  DurationMs hold_ms = 0;
+  std::optional<UserId> network = {};  // its guests count together, in place of the caller
+  bool is_placed = false;              // the order is among those that the holder has now
+};
 
 class HoldLimits {
  public:
-  // Defines the queries. The argument must outlive this object.
-  explicit HoldLimits(RemoteQueries& queries);
+  // Defines the queries and the call. The arguments must outlive this object.
+  HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLimit& counts);
 
   [[nodiscard]] static bool are_on(const ShopRules& rules);
-  // Whether the caller may hold so many more places. With 0, whether those held now are within
-  // the limit. Rejections: too_many_unpaid_places, and too_many_holds unless `places` is 0.
-  Task<> require_room(Invocation call, std::uint64_t places, DurationMs hold_ms) const;
-  // The same for all guests at one network address together.
-  Task<> require_room_for_guests(Invocation call, UserId network, std::uint64_t places,
-                                 DurationMs hold_ms) const;
+  // Whether the order is within the limits. Call it before and after placing the order.
+  // Rejections: too_many_unpaid_places, and too_many_holds unless it is placed.
+  Task<> require_room(Invocation call, WantedHold wanted) const;
   // Whether the caller may wait for so many places of the show. An offer is never withheld, so the
   // caller's wishes for other shows count as held.
   Task<> require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const;
 
  private:
+  struct CountAtHome;
+  // Counts the order. Gives nullopt if it is certain to be within the rules, and otherwise the
+  // shards to read, or an empty set for all.
+  Task<std::optional<ShardSet>> count(Invocation call, ShopRules rules, WantedHold wanted) const;
+
   RemoteQueries& queries_;
+  const BuyerLimit& counts_;
 };
 
 }  // namespace usher

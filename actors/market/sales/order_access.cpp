@@ -3,6 +3,7 @@
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
@@ -20,7 +21,7 @@ const UserId& OrderSale::first_seller() const {
 
 Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
-  const auto order = co_await market.orders.get(id, deadline);
+  const auto order = co_await current_order(Invocation::until(market, deadline), id);
   if (const UserId* payee = order.state->payee()) co_return OrderSale{order, *payee};
   const auto ticket =
       co_await market.tickets.get(order.state->ticket.id, kept.seen_at(market.now()));
@@ -35,7 +36,7 @@ Task<OrderSale> view_sale(Invocation call, OrderId id) {
 }
 
 Task<Seen<Order>> read_own_order(Invocation call, OrderId id) {
-  auto order = co_await call.market.orders.get(id, call.deadline());
+  auto order = co_await current_order(call, id);
   if (!may(call.caller, Action::view_order, order.state->buyer))
     co_return rejected_as(Rejection::not_owner);
   co_return order;

@@ -11,6 +11,7 @@
 #include "actors/market/search/show_entry.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/missed_edits.hpp"
+#include "actors/market/shows/recent_shows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
@@ -214,7 +215,7 @@ struct Picture {
 }  // namespace show_query
 
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
-    : queries_(queries), readers_(readers) {
+    : queries_(queries), readers_(readers), recent_(std::make_shared<RecentShows>()) {
   using namespace show_query;
   define_lists<Search, OfSeller, Tickets, Missed, PlanPiece, Picture>(queries, readers);
 }
@@ -226,7 +227,7 @@ Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions o
     if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
     if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
   }
-  return ask_aggregate<Show>(queries_.door(), id, std::move(command), options);
+  return remembering(id, ask_aggregate<Show>(queries_.door(), id, std::move(command), options));
 }
 
 Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
@@ -234,18 +235,31 @@ Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
   return read_aggregate<Show>(queries_.door(), id, deadline);
 }
 
-// It is no coroutine, because every order for a show reads it.
+// A node that has a replica stops using its copy as soon as it has applied a change. So the copy of
+// a standalone node is always current, and never expires.
 Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
-  if (!all_nodes_read_shows()) return answered<Seen<Show>>(failed_with(Failure::unavailable));
-  Door& door = queries_.door();
-  return from_callback<Seen<Show>>([&door, id, deadline](Callback<Seen<Show>> done) {
-    constexpr DurationMs show_lag_ms_max = 250;
-    auto then = [&door, id, deadline, done = std::move(done)](Answered<Seen<Show>> show) mutable {
-      if (show && show->state->stage == Show::Stage::published) return done(std::move(show));
-      door.get<Show>(id, deadline, std::move(done));
-    };
-    door.get_recent<Show>(id, show_lag_ms_max, deadline, std::move(then));
-  });
+  const Runtime& runtime = queries_.runtime();
+  auto show = recent_->find(id, age_clock_ms());
+  if (show && show->state->stage == Show::Stage::published) {
+    const auto stored = runtime.journal.read_snapshot(runtime.shards.shard_of(id.slot()),
+                                                      stream_of(id), Reach::memory);
+    if (stored && *stored ? (*stored)->version <= show->version : runtime.forwarding != nullptr)
+      return answered<Seen<Show>>(*std::move(show));
+  }
+  return remembering(id, get(id, deadline));
+}
+
+DurationMs ShowService::age_clock_ms() const {
+  const auto& forwarding = queries_.runtime().forwarding;
+  return forwarding ? forwarding->steady_ms() : 0;
+}
+
+Task<Seen<Show>> ShowService::remembering(ShowId id, Task<Seen<Show>> request) const {
+  const auto recent = recent_;
+  const DurationMs asked_at = age_clock_ms();
+  auto show = co_await std::move(request);
+  recent->keep(id, show, asked_at);
+  co_return show;
 }
 
 Task<Page<ShowRow>> ShowService::search(ShowSearch search) const {

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <limits>
+#include <memory>
 #include <string>
 
 #include "actors/market/core/task.hpp"
@@ -13,6 +14,7 @@
 namespace usher {
 
 class ListReaders;
+class RecentShows;
 class RemoteQueries;
 
 using ShowRow = AggregateRow<Show>;
@@ -65,8 +67,12 @@ class ShowService {
   Task<> compute(std::string client, std::function<void()> work) const;
 
  private:
+  [[nodiscard]] DurationMs age_clock_ms() const;
+  Task<Seen<Show>> remembering(ShowId id, Task<Seen<Show>> request) const;
+
   RemoteQueries& queries_;
   const ListReaders& readers_;
+  const std::shared_ptr<RecentShows> recent_;  // tasks may outlive this object
 };
 
 }  // namespace usher

@@ -11,6 +11,7 @@
 #include "actors/market/audience/audience_service.hpp"
 #include "actors/market/codes/code_uses.hpp"
 #include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/leader_calls.hpp"
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
@@ -24,11 +25,13 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_service.hpp"
@@ -86,7 +89,8 @@ struct Node::Impl {
               .cluster = parts.cluster,
               .on_question =
                   [this](const std::string& question, TimeMs deadline, Callback<Told> done) {
-                    reservations.answer(question, deadline, std::move(done));
+                    if (!leaders.serve(question, deadline, done))
+                      reservations.answer(question, deadline, std::move(done));
                   },
               .on_news =
                   [this, &system, others = std::move(parts.on_news)](const std::string& news) {
@@ -116,14 +120,18 @@ struct Node::Impl {
         tail(system, cluster_log, LogTail::Starts::without_a_shard),
         ids(queries.door(), parts.id_seed),
         password_service(queries.door(), passwords, parts.scrypt),
-        reservations(system, queries, parts.live_per_buyer_max),
+        reservations(system, queries, parts.live_per_buyer_max,
+                     std::max(options.rules.repeat_window_ms, options.hold_ms_max)),
         allocation(queries, parts.live_per_buyer_max, options.rules.unpaid_places_max),
         rooms(queries.door(), std::move(parts.waiting_rooms)),
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
         declines(system, node.runtime(), gauges, parts.declines,
                  [this](const std::string& news) { tell_others(news); }),
         keys(queries, std::move(parts.data_keys)),
-        ledger(queries, totals, parts.gateway) {
+        ledger(queries, totals, parts.gateway),
+        mail_limits(system, leaders, parts.mail) {
+    define_buyer_calls(leaders);
+    define_show_calls(leaders);
     gauges.stocks = &stocks;
     gauges.totals = &totals;
     gauges.check_closing = std::bind_front(&Impl::check_closing, this);
@@ -137,7 +145,8 @@ struct Node::Impl {
   // The shop's own actors, in the order in which to stop them.
   std::vector<caf::actor> actors() const {
     std::vector<caf::actor> all{
-        gateway, scheduler, passwords, password_workers, reservations.actor(), tail.actor()};
+        gateway,      scheduler,          passwords, password_workers, reservations.actor(),
+        tail.actor(), mail_limits.actor()};
     if (declines.actor()) all.push_back(declines.actor());
     return readers.actors_after(std::move(all));
   }
@@ -197,6 +206,7 @@ struct Node::Impl {
 
   // Each service registers its queries when it is constructed. None uses `market` before start().
   NodeIds ids;
+  LeaderCalls leaders{market, queries.door(), options.payments_awaited_max};
   MailOutbox outbox{queries};
   const std::unique_ptr<AccountService> accounts = make_account_service(queries);
   CafPasswords password_service;
@@ -214,7 +224,7 @@ struct Node::Impl {
       make_admission_service(market, queries, readers, keys);
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
-  HoldLimits holds{queries};
+  HoldLimits holds{queries, leaders, reservations.limit()};
   LedgerService ledger;
   OrganisationService organisations{queries};
   ProductionService productions{queries};
@@ -222,11 +232,12 @@ struct Node::Impl {
   InvoiceService invoices{queries};
   AudienceService audience{queries, totals};
   IdentityService identity{queries.door()};
+  MailLimits mail_limits;
   Market market{
-      ids,      ids,           outbox,   *accounts,    password_service,  audit,       *tickets,
-      shows,    allocation,    rooms,    orders,       orders.payments(), declines,    *admission,
-      *feed,    subscriptions, holds,    ledger,       organisations,     productions, vouchers,
-      invoices, audience,      identity, options.rules};
+      ids,      ids,           outbox,   *accounts, password_service,  audit,        *tickets,
+      shows,    allocation,    rooms,    orders,    orders.payments(), declines,     *admission,
+      *feed,    subscriptions, holds,    ledger,    organisations,     productions,  vouchers,
+      invoices, audience,      identity, leaders,   mail_limits,       options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

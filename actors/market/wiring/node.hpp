@@ -10,6 +10,7 @@
 
 #include "actors/market/accounts/password.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/mail/mail_limits.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/decline_guard.hpp"
@@ -50,6 +51,7 @@ struct NodeParts {
   DeclineLimits declines = {};
   WaitingRoomOptions waiting_rooms = {};
   std::vector<std::string> data_keys = {};  // see KeyRing
+  MailAllowances mail = {};
 };
 
 class Node {

@@ -8,6 +8,7 @@ bool is_local(const RemoteQueries& queries, const ListPlan& plan) {
 }
 
 ShardSet shards_of(const RemoteQueries& queries, const ListPlan& plan) {
+  if (!plan.shards.empty()) return plan.shards;
   return plan.shard ? ShardSet{*plan.shard} : queries.all_shards();
 }
 
@@ -18,7 +19,7 @@ bool needs_a_down_shard(const Runtime& runtime, const ListPlan& plan) {
 
 void gather_list(RemoteQueries& queries, const ListPlan& plan, ShardSet shards,
                  const std::shared_ptr<ListCall>& call) {
-  const bool is_partial = !plan.shard && shards.size() < queries.runtime().shards.count();
+  const bool is_partial = shards.size() < shards_of(queries, plan).size();
   if (is_partial) ++queries.runtime().gauges.partial_reads;
   QueryRequest request = call->request(std::move(shards));
   auto merge = [order = plan.order, limit = plan.limit,
@@ -27,7 +28,7 @@ void gather_list(RemoteQueries& queries, const ListPlan& plan, ShardSet shards,
     const auto merged = merge_pages(*pages, order, limit);
     merged ? call->answer_merged(*merged) : call->refuse({Failure::unavailable, 0, {}});
   };
-  if (auto key = call->share_key())
+  if (auto key = call->share_key(); key && plan.shards.empty())
     return queries.gather_shared((is_partial ? "part:" : "all:") + *key, std::move(request),
                                  std::move(merge));
   queries.gather(std::move(request), std::move(merge));
@@ -38,6 +39,10 @@ void gather_list(RemoteQueries& queries, const ListPlan& plan, ShardSet shards,
 void start_list(RemoteQueries& queries, const ListPlan& plan, std::unique_ptr<ListCall> owned) {
   using Outcome = Answered<std::monostate>;
   const std::shared_ptr<ListCall> call = std::move(owned);
+  if (ShardSet live = plan.shards; !live.empty()) {
+    std::erase_if(live, [&](ShardNumber shard) { return queries.runtime().is_down(shard); });
+    return gather_list(queries, plan, std::move(live), call);
+  }
   const bool is_here = is_local(queries, plan);
   if (needs_a_down_shard(queries.runtime(), plan) && !(is_here && plan.may_be_stale)) {
     if (plan.shard || !plan.may_be_partial) return call->refuse({Failure::unavailable, 0, {}});

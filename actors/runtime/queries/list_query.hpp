@@ -39,6 +39,7 @@ struct ListPlan {
   std::optional<TimeMs> start_by = {};
   // Shards that are down are left out instead of failing the list. Gauges::partial_reads counts it.
   bool may_be_partial = false;
+  ShardSet shards = {};  // the only ones to read, without those that are down; empty: as above
 
   [[nodiscard]] ListPlan partial_if(bool is_allowed) const {
     ListPlan plan = *this;
@@ -138,11 +139,12 @@ void define_list(RemoteQueries& queries, const Context& context) {
   });
 }
 
-// Serializes nothing if this node holds the shards.
+// Serializes nothing if this node holds the shards. `only` is for ListPlan::shards.
 template <class Q, class Context>
 void run_list(RemoteQueries& queries, const Context& context, Q query,
-              Callback<Page<typename Q::Item>> done) {
-  const ListPlan plan = query.plan(context);
+              Callback<Page<typename Q::Item>> done, ShardSet only = {}) {
+  ListPlan plan = query.plan(context);
+  if (!only.empty()) plan.shards = std::move(only);
   std::unique_ptr<detail::ListCall> call{
       new detail::TypedListCall<Q, Context>{context, std::move(query), std::move(done)}};
   detail::start_list(queries, plan, std::move(call));

@@ -182,11 +182,16 @@ void Forwarding::forward(ErrandPtr errand, TimeMs deadline) {
 
 void Forwarding::ask_door(Slot slot, std::string question, TimeMs deadline, bool is_repeatable,
                           Callback<Told> done) {
+  ask_door(slot, std::move(question), deadline, Errand::Manner{.is_repeatable = is_repeatable},
+           std::move(done));
+}
+
+void Forwarding::ask_door(Slot slot, std::string question, TimeMs deadline,
+                          const Errand::Manner& manner, Callback<Told> done) {
   AskFrame frame;
   frame.what = AskFrame::What::question;
   frame.to = name_of_slot(slot);
   frame.body = std::move(question);
-  const Errand::Manner manner{false, is_repeatable, false};
   forward(std::make_shared<Question>(runtime_.shards.shard_of(slot), manner, NodeNumber{0},
                                      std::move(frame), std::move(done)),
           deadline);

@@ -105,6 +105,8 @@ class Forwarding {
   // aggregate's.
   void ask_door(Slot slot, std::string question, TimeMs deadline, bool is_repeatable,
                 Callback<Told> done);
+  void ask_door(Slot slot, std::string question, TimeMs deadline, const Errand::Manner& manner,
+                Callback<Told> done);
   // That node itself, for `lines` or `records`. One that is not there, or does not know such asks,
   // is Failure::unavailable at once.
   void ask_node(NodeNumber node, AskFrame::What what, std::string body, TimeMs deadline,

@@ -47,6 +47,8 @@ void ShopCluster::start(Member& member) {
                   .id_seed = dice.bits(),
                   .on_committed = {},
                   .log = {}};
+  parts.live_per_buyer_max = live_per_buyer_max;
+  parts.mail = mail_limits;
   const bool is_alone = members.size() == 1;
   if (!is_alone) {
     consensus::CoreConfig config;

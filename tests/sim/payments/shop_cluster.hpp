@@ -65,6 +65,8 @@ class ShopCluster {
   Dice dice;
   ModelGateway gateway{dice};
   MarketOptions options;
+  std::size_t live_per_buyer_max = 0;
+  MailAllowances mail_limits;
   Trace trace;
   Members members;
 

@@ -378,7 +378,7 @@ TEST_CASE_FIXTURE(QueriedShop, "one query per replica finds the live orders of m
   place(disjoint);
   const auto live = [&] {
     return await<std::vector<std::vector<OrderId>>>([&](auto done) {
-      find_live_orders(queries(1), {the_seller, the_buyer}, 0, done);
+      find_live_orders(queries(1), {the_seller, the_buyer}, queries(1).all_shards(), 0, done);
     });
   };
   const std::uint64_t before = sent();

@@ -4,17 +4,10 @@
 # objects in usher_domain do, so the linker leaves those out.
 file(GLOB rules CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/domain/sales/*.cpp
      ${PROJECT_SOURCE_DIR}/actors/market/domain/tickets/*.cpp)
-set(seeded_rules ${CMAKE_CURRENT_BINARY_DIR}/seeded_rules.cpp)
-add_custom_command(
-  OUTPUT ${seeded_rules}
-  COMMAND ${CMAKE_COMMAND} "-DSOURCES=${rules}" -DOUTPUT=${seeded_rules} -P
-          ${CMAKE_CURRENT_SOURCE_DIR}/seeded_bugs.cmake
-  DEPENDS ${rules} seeded_bugs.cmake
-  VERBATIM)
-set_source_files_properties(${seeded_rules} PROPERTIES COMPILE_OPTIONS -w)
+seeded_copy(seeded_rules seeded_bugs.cmake ${rules})
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} LINK usher_simulation
-                   APART ${seeded_rules} shop_sim_test.cpp)
+                   APART shop_sim_test.cpp)
 usher_optimise(-Og shop_sim_tests)
 usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000)

@@ -1,29 +1,4 @@
-# Joins SOURCES into OUTPUT, with bugs that are switched on by name (seeded_bug.hpp).
-cmake_minimum_required(VERSION 3.25)
-
-set(code "#include \"tests/sim/shop/seeded_bug.hpp\"\n")
-foreach(source IN LISTS SOURCES)
-  file(READ ${source} text)
-  if(source MATCHES "/domain/tickets/")  # both folders have a private accept()
-    string(REPLACE "accept(" "accept_for_ticket(" text "${text}")
-  endif()
-  string(APPEND code "#line 1 \"${source}\"\n${text}")
-endforeach()
-
-# Replaces `right`, which must occur exactly once. In `wrong`, RIGHT stands for that text, and BUG
-# is true while the bug is switched on.
-function(seed name right wrong)
-  string(FIND "${code}" "${right}" first)
-  string(FIND "${code}" "${right}" last REVERSE)
-  if(first EQUAL -1 OR NOT first EQUAL last)
-    message(FATAL_ERROR "The seeded bug ${name} no longer applies. Update it in "
-                        "${CMAKE_CURRENT_LIST_FILE}: `${right}` must occur exactly once.")
-  endif()
-  string(REPLACE BUG "(usher::sim::shop::seeded_bug == \"${name}\")" wrong "${wrong}")
-  string(REPLACE RIGHT "${right}" wrong "${wrong}")
-  string(REPLACE "${right}" "${wrong}" code "${code}")
-  set(code "${code}" PARENT_SCOPE)
-endfunction()
+# The bugs in the rules of sales and tickets, for tests/sim/seed_bugs.cmake.
 
 # Payments
 seed(challenge_is_success "case IntentReport::Status::requires_action:"
@@ -55,5 +30,3 @@ seed(any_code_admits "ticket.valid_code() != check_in.code" "!BUG && RIGHT")
 seed(first_scan_is_ignored "if (ticket.admission) return unchanged();"
      "if (ticket.admission && !BUG) return unchanged();")
 seed(dispute_allows_resale "return Ticket::Restriction::dispute;" "if (!BUG) RIGHT")
-
-file(WRITE ${OUTPUT} "${code}")

@@ -68,9 +68,9 @@ Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Act
   co_return result;
 }
 
-Task<> WaitingRooms::require_admission(Invocation call, ShowId id, std::string token) const {
+Task<bool> WaitingRooms::require_admission(Invocation call, ShowId id, std::string token) const {
   const auto visited = co_await enter(call, id, WaitingRoom::Action::check, std::move(token));
-  if (!visited.room || visited.room->place.may_order()) co_return {};
+  if (!visited.room || visited.room->place.may_order()) co_return visited.room != nullptr;
   std::string message = "This show has a waiting room. Join its queue and wait for your turn";
   const Show::Details& details = visited.show->details;
   if (call.market.now() < details.sale_opens_at.value_or(0))

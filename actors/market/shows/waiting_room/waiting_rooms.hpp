@@ -31,8 +31,9 @@ class WaitingRooms {
 
   Task<RoomVisit> visit(Invocation call, ShowId id, WaitingRoom::Action action,
                         std::string token) const;
-  // Rejected as waiting_room if the show has a room that has not admitted the caller.
-  Task<> require_admission(Invocation call, ShowId id, std::string token) const;
+  // Rejected as waiting_room if the show has a room that has not admitted the caller. Gives whether
+  // the show has a room.
+  Task<bool> require_admission(Invocation call, ShowId id, std::string token) const;
   // Gives the caller's slot to the next visitor. The caller may order until the admission expires.
   void note_order_placed(const Invocation& call, ShowId id) const;
 
