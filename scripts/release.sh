@@ -3,7 +3,7 @@
 
 # Quick steps come first, so that their failures show early.
 readonly release_steps=(lint tsan fuzz web deploy upgrade long asan image)
-readonly upgrade_tests='last_release|placement_upgrade'
+readonly upgrade_tests='last_release|placement_upgrade|sale_upgrade'
 
 test_release() {  # [STEP...]
   need build test

@@ -42,5 +42,6 @@ loopback_suites(grown Links Clock Transfer LONG Restore Commands LargeTransfer S
 loopback_suites(placement Upgrade Removals Moves Repairs)
 loopback_suites(recovery Backup LONG Force ForceFromBackup)
 loopback_suites(outage Outage Cut)
+loopback_suites(sale_upgrade Sale)
 loopback_suites(orphans Orphans)
 loopback_suites(partial_reads Shop Blog)
