@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "actors/runtime/entities/recent_clears.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/steady_time.hpp"
@@ -130,7 +131,10 @@ class Reminders {
       else
         clear(change.key);
       looked_at_.erase(change.key);  // there is a newer word
-      if (is_late && near_.contains(change.key)) doubtful_.insert(change.key);
+      if (!change.set) clears_.add(change.key, changed.at);
+      if (is_late && near_.contains(change.key) &&
+          clears_.may_be_cleared_after(change.key, changed.at))
+        doubtful_.insert(change.key);
     }
     fire_due();
     look_at_doubtful();
@@ -374,6 +378,7 @@ class Reminders {
   TimeMs reading_until_ = 0;  // while reading: what is set up to here is kept, the read may miss it
   std::set<ReminderKey> cleared_while_reading_;
   Offset newest_ = 0;  // of the commits that it was told of
+  RecentClears clears_;
   // Of near_, set by a word that came late: whether the store has them is to be looked up, or is
   // being looked up.
   std::set<ReminderKey> doubtful_, looked_at_;
