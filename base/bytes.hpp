@@ -5,6 +5,7 @@
 
 #include <endian.h>
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -24,20 +25,18 @@ template <std::size_t Size>
   return be64toh(word) >> (8 * (sizeof word - Size));
 }
 
+// Most values are short. They are collected inside the writer, so that take() allocates once.
 class ByteWriter {
  public:
-  ByteWriter() = default;
+  ByteWriter() {}  // not defaulted, or ByteWriter{} would fill the buffer with zeros
   // Continues behind the bytes of `start`.
   explicit ByteWriter(std::string start) : bytes_(std::move(start)) {}
 
   ByteWriter& reserve(std::size_t size) {
-    bytes_.reserve(size);
+    if (size > buffer_.size()) bytes_.reserve(size);
     return *this;
   }
-  ByteWriter& u8(std::uint8_t value) {
-    bytes_.push_back(static_cast<char>(value));
-    return *this;
-  }
+  ByteWriter& u8(std::uint8_t value) { return big_endian<1>(value); }
   ByteWriter& u16(std::uint16_t value) { return big_endian<2>(value); }
   ByteWriter& u32(std::uint32_t value) { return big_endian<4>(value); }
   ByteWriter& u64(std::uint64_t value) { return big_endian<8>(value); }
@@ -53,25 +52,49 @@ class ByteWriter {
     return u8(static_cast<std::uint8_t>(value));
   }
   ByteWriter& raw(std::string_view bytes) {
-    bytes_.append(bytes);
+    if (bytes.size() > buffer_.size() - buffered_) return append_unbuffered(bytes);
+    buffered_ += bytes.copy(buffer_.data() + buffered_, bytes.size());
     return *this;
   }
   // A varint with the length, then the bytes.
   ByteWriter& text(std::string_view value) { return varint(value.size()).raw(value); }
 
-  [[nodiscard]] std::size_t size() const { return bytes_.size(); }
-  [[nodiscard]] std::string_view view() const { return bytes_; }
-  [[nodiscard]] std::string take() { return std::exchange(bytes_, {}); }
+  [[nodiscard]] std::size_t size() const { return bytes_.size() + buffered_; }
+  // Valid until the next write.
+  [[nodiscard]] std::string_view view() const {
+    if (bytes_.empty()) return {buffer_.data(), buffered_};
+    flush();
+    return bytes_;
+  }
+  [[nodiscard]] std::string take() {
+    if (bytes_.empty()) return {buffer_.data(), std::exchange(buffered_, 0)};
+    flush();
+    return std::exchange(bytes_, {});
+  }
+
+  static constexpr std::size_t buffer_bytes = 512;
 
  private:
   template <std::size_t Size>
   ByteWriter& big_endian(std::uint64_t value) {
+    if (buffered_ > buffer_bytes - Size) flush();
     const std::uint64_t word = htobe64(value << (8 * (sizeof value - Size)));
-    bytes_.append(reinterpret_cast<const char*>(&word), Size);
+    std::memcpy(buffer_.data() + std::exchange(buffered_, buffered_ + Size), &word, Size);
+    return *this;
+  }
+  [[gnu::noinline]] void flush() const {
+    bytes_.append(buffer_.data(), std::exchange(buffered_, 0));
+  }
+  [[gnu::noinline]] ByteWriter& append_unbuffered(std::string_view bytes) {
+    flush();
+    bytes_.append(bytes);
     return *this;
   }
 
-  std::string bytes_;
+  // The value is `bytes_`, followed by the first `buffered_` bytes of the buffer.
+  mutable std::string bytes_;
+  mutable std::size_t buffered_ = 0;
+  std::array<char, buffer_bytes> buffer_;
 };
 
 class ByteReader {
