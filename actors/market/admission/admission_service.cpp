@@ -1,6 +1,7 @@
 #include "actors/market/admission/admission_service.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <mutex>
 #include <utility>
@@ -25,6 +26,27 @@ namespace {
 using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds cache_life{AdmissionService::lag_ms_max};
 constexpr std::size_t takedowns_per_page = 5'000;
+
+// A buyer's page, mail and download need the same codes within moments, and a signature costs as
+// much as a whole order. It depends only on the three values that are compared here.
+TicketCode signed_code(const SigningKey& key, const TicketId& ticket, const CodeId& id) {
+  constexpr std::size_t kept_codes_max = 2'039;
+  struct Kept {
+    decltype(SigningKey::public_key) signer{};
+    TicketCode code;
+  };
+  static std::mutex mutex;  // guards `kept`
+  static std::array<Kept, kept_codes_max> kept;
+  Kept& place = kept[std::hash<TicketId>{}(ticket) % kept_codes_max];
+  std::unique_lock lock{mutex};
+  if (place.signer == key.public_key && place.code.ticket == ticket && place.code.id == id)
+    return place.code;
+  lock.unlock();
+  const TicketCode code = TicketCode::sign(key, ticket, id);
+  lock.lock();
+  place = {key.public_key, code};
+  return code;
+}
 
 // The passes of a complete order, as `user` may see them.
 Answered<std::vector<Pass>> passes_in(const OrderId& id, const Order::State& order,
@@ -238,7 +260,7 @@ Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
   if (const Ticket::Hold* sale = pass.ticket.sale()) pass.order = sale->order;
   if (const auto code = pass.ticket.valid_code()) {
     if (!keys.signer_of(*code).has_seed()) return failed_with(Failure::unavailable);
-    pass.code = TicketCode::sign(keys.signer_of(*code), id, *code).text();
+    pass.code = admission_detail::signed_code(keys.signer_of(*code), id, *code).text();
     pass.reference = door_reference(keys, id, pass.ticket);
     pass.status = pass.ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
     if (pass.ticket.admission) pass.status = Pass::Status::admitted;

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t subject_characters_max = 250;
 constexpr std::size_t name_characters_max = 100;
 constexpr std::size_t line_bytes_max = 998;
-constexpr std::size_t base64_line_bytes = 57;   // 76 characters
+constexpr std::size_t base64_line_length = 76;
 constexpr std::size_t encoded_word_bytes = 39;  // keeps "Subject: " and a word within 76
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
@@ -32,8 +32,10 @@ std::string base64(std::string_view bytes) {
 
 std::string base64_body(std::string_view bytes) {
   std::string out = "Content-Transfer-Encoding: base64\r\n\r\n";
-  for (std::size_t at = 0; at < bytes.size(); at += base64_line_bytes)
-    out += base64(bytes.substr(at, base64_line_bytes)) + "\r\n";
+  const std::string encoded = base64(bytes);
+  out.reserve(out.size() + encoded.size() + 2 * (encoded.size() / base64_line_length + 1));
+  for (std::size_t at = 0; at < encoded.size(); at += base64_line_length)
+    out.append(encoded, at, base64_line_length).append("\r\n");
   return out;
 }
 
