@@ -28,6 +28,7 @@ class ShardScan {
       : shards_(&shards), entries_(&entries) {}
 
   [[nodiscard]] bool is_partial() const { return shards_ != nullptr; }
+  [[nodiscard]] const ShardSet* shards() const { return shards_; }  // null: all
   [[nodiscard]] bool covers(ShardNumber shard) const {
     return !shards_ || std::binary_search(shards_->begin(), shards_->end(), shard);
   }

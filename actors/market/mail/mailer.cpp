@@ -8,6 +8,7 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/leader_calls.hpp"
+#include "actors/market/core/task_group.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/mail/mail_layout.hpp"
 #include "actors/market/mail/mail_limits.hpp"
@@ -119,29 +120,48 @@ Mailer::Step Mailer::run() {
     if (--draining_ == 0) wake_.cancel();
   };
   while (!is_stopping_) {
-    const auto refilled = co_await attempt(refill());
-    const bool is_idle = due_.empty();
-    if (is_idle) failures_in_a_row_ = 0;
-    const auto turn =
-        co_await attempt(on_loop(call_.market.mail_limits.take_turn(call_, due_.size())));
-    const std::size_t allowed = std::min(turn.value_or(0), due_.size());
+    co_await record_again();
+    const auto found = co_await attempt(refill());
+    if (due_.empty()) failures_in_a_row_ = 0;
+    const std::size_t wanted = due_.size();
+    const auto turn = co_await attempt(on_loop(call_.market.mail_limits.take_turn(call_, wanted)));
+    const std::size_t allowed = std::min(turn.value_or(0), wanted);
     due_.erase(due_.begin() + static_cast<std::ptrdiff_t>(allowed), due_.end());
     draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
     for (std::size_t left = draining_; left > 0; --left) drain().start(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
     // Only a backlog is read again at once, so that the mails of a sale share their reads.
     if (is_stopping_ ||
-        (allowed > 0 && gauges_.waiting >= mails_per_round && failures_in_a_row_ == 0))
+        (allowed > 0 && found.value_or(0) >= mails_per_round && failures_in_a_row_ == 0))
       continue;
-    const DurationMs pause =
-        std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
-    if (refilled && gauges_.waiting == 0) {
+    // A sender that backed off without having had its turn would lose that turn.
+    const unsigned doublings = allowed > 0 ? std::min(failures_in_a_row_ / 2, 8U) : 0;
+    if (found == 0U && unrecorded_.empty()) {
       co_await await_mail();
     } else {
-      co_await sleep(pause);
+      co_await sleep(std::min(outbox_poll_ms << doublings, mail_backoff_ms_max));
     }
   }
   co_return {};
+}
+
+// Also for a shard that another node leads by now, because that would send the mail again.
+Mailer::Step Mailer::record_again() {
+  std::vector<Task<>> attempts;
+  attempts.reserve(unrecorded_.size());
+  for (auto& [id, result] : std::exchange(unrecorded_, {}))
+    attempts.push_back(record(id, std::move(result)));
+  co_await attempt(usher::all_of(std::move(attempts)));
+  co_return {};
+}
+
+Mailer::Step Mailer::record(MailId id, Mail::Command result) {
+  const auto recorded =
+      co_await attempt(on_loop(call_.market.outbox.ask(id, result, call_.ask_options())));
+  if (recorded || std::holds_alternative<Rejection>(recorded.error().why)) co_return {};
+  if (unrecorded_.size() >= unrecorded_mails_max) unrecorded_.erase(unrecorded_.begin());
+  unrecorded_.emplace(id, std::move(result));
+  co_return tl::unexpected{recorded.error()};
 }
 
 // An empty outbox fills only by a commit, or when this node takes over a shard. Below cluster
@@ -156,19 +176,19 @@ Mailer::Step Mailer::await_mail() {
   co_return {};
 }
 
-Mailer::Step Mailer::refill() {
+Task<std::size_t> Mailer::refill() {
   due_.clear();
   has_new_mail_ = false;
   read_shards_ = shards_.update(mailer_steady_ms());
   if (read_shards_.empty()) {
     gauges_.waiting = 0;
-    co_return {};
+    co_return 0U;
   }
   const ShardSet only = call_.market.leaders.runtime().forwarding ? read_shards_ : ShardSet{};
   auto page = co_await on_loop(call_.market.outbox.next(mails_per_round, only));
-  const bool is_whole = page.rows.size() < mails_per_round;
-  if (is_whole || gauges_.waiting < page.rows.size()) gauges_.waiting = page.rows.size();
-  if (!is_whole && mailer_steady_ms() >= count_at_) {
+  if (page.rows.size() < mails_per_round) {
+    gauges_.waiting = page.rows.size();
+  } else if (mailer_steady_ms() >= count_at_) {
     count_at_ = mailer_steady_ms() + outbox_count_ms;
     const auto size = co_await attempt(on_loop(call_.market.outbox.size(only)));
     if (size) gauges_.waiting = *size;
@@ -179,29 +199,21 @@ Mailer::Step Mailer::refill() {
     if (row.state.attempts == 0 || ahead <= 0 || ahead > 2 * Mail::retry_ms_max)
       due_.push_back(std::move(row));
   }
-  co_return {};
+  is_busy_ = due_.size() > options_.workers;
+  co_return page.rows.size();
 }
 
 Mailer::Step Mailer::drain() {
   while (!due_.empty() && !is_stopping_) {
     const MailRow mail = std::move(due_.front());
     due_.pop_front();
-    if (!shards_.still_has(mail.id.slot())) continue;
-    std::optional<Mail::Command> result;
-    if (auto earlier = unrecorded_.extract(mail.id)) result = std::move(earlier.mapped());
-    if (!result) {
-      const auto attempted = co_await attempt(try_sending(mail));
-      result = attempted ? *attempted : unread(attempted.error());
-      count(mail, *result);
-    }
-    const auto recorded =
-        co_await attempt(on_loop(call_.market.outbox.ask(mail.id, *result, call_.ask_options())));
-    if (!recorded) {
-      if (unrecorded_.size() >= unrecorded_mails_max) unrecorded_.erase(unrecorded_.begin());
-      unrecorded_.emplace(mail.id, *result);
-      ++failures_in_a_row_;
-    }
-    if (!recorded || is_failed_attempt(*result)) break;
+    if (!shards_.still_has(mail.id.slot()) || unrecorded_.contains(mail.id)) continue;
+    const auto attempted = co_await attempt(try_sending(mail));
+    if (!attempted && !shards_.still_has(mail.id.slot())) continue;
+    const Mail::Command result = attempted ? *attempted : unread(attempted.error());
+    count(mail, result);
+    co_await record(mail.id, result);
+    if (is_failed_attempt(result)) break;
   }
   co_return {};
 }
@@ -274,8 +286,15 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   if (!is_allowed) co_return limited(request.kind);
 
   MailMessage message = compose(mail, *recipient, *address, facts, *brand);
-  const auto delivered = co_await attempt(deliver(std::move(message), facts.tickets));
-  const std::optional<MailError> error = delivered.value_or(MailError{"The PDF could not be made"});
+  std::optional<MailError> error;
+  if (!facts.tickets.empty()) {
+    auto pdf = co_await attempt(on_loop(printer_.print(facts.tickets, is_busy_)));
+    if (!pdf) error = MailError{"The PDF could not be made"};
+    message.pdf = std::move(pdf).value_or("");
+  }
+  // The steps above can take longer than a new leader waits before it sends the mail itself.
+  if (!shards_.still_has(mail.id.slot())) co_return failed_with(Failure::unavailable);
+  if (!error) error = co_await deliver(std::move(message));
   if (!error) co_return finished(MailOutcome::sent);
   if (error->is_permanent) {
     log::warn("the recipient of a mail was refused",
@@ -349,10 +368,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
           .html = html_mail(text, details, brand)};
 }
 
-Task<std::optional<MailError>> Mailer::deliver(MailMessage message,
-                                               std::vector<PrintedTicket> tickets) {
-  const bool is_busy = gauges_.waiting > options_.workers;
-  if (!tickets.empty()) message.pdf = co_await on_loop(printer_.print(std::move(tickets), is_busy));
+Task<std::optional<MailError>> Mailer::deliver(MailMessage message) {
   using Result = std::optional<MailError>;
   const auto send_on_worker = [&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(send(message)); });

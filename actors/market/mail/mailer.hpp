@@ -57,7 +57,11 @@ class Mailer {
 
   Step run();
   Step await_mail();
-  Step refill();
+  // Gives the number of mails that it has found, due or not.
+  Task<std::size_t> refill();
+  // Keeps the result for record_again() if it cannot be written.
+  Step record(MailId id, Mail::Command result);
+  Step record_again();
   Step drain();
   // What to record. It fails if the shop could not be read.
   Task<Mail::Command> try_sending(MailRow mail);
@@ -65,7 +69,7 @@ class Mailer {
                                     std::string address, const MailFacts& facts,
                                     const Brand& brand) const;
   [[nodiscard]] std::string token_for(const MailRow& mail, const Recipient& recipient) const;
-  Task<std::optional<MailError>> deliver(MailMessage message, std::vector<PrintedTicket> tickets);
+  Task<std::optional<MailError>> deliver(MailMessage message);
   // Blocks, so it runs on a worker.
   std::optional<MailError> send(const MailMessage& message);
   Step sleep(DurationMs duration);
@@ -91,7 +95,8 @@ class Mailer {
   std::map<MailId, Mail::Command> unrecorded_;  // results that could not be written yet
   std::size_t draining_ = 0;
   unsigned failures_in_a_row_ = 0;
-  TimeMs count_at_ = 0;  // steady time
+  TimeMs count_at_ = 0;   // steady time
+  bool is_busy_ = false;  // this round has more mails than workers
   bool awaits_mail_ = false;
   bool is_stopping_ = false;
 

@@ -88,12 +88,12 @@ struct OutboxSizes {
     return ListPlan{runtime.lists, "mail"}.partial_if(true);
   }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    const RowQuery query{static_cast<std::uint8_t>(View::outbox), {}, {}};
+    const RowQuery query{
+        static_cast<std::uint8_t>(View::outbox), {}, {}, Direction::ascending, scan.shards()};
     const auto rows = runtime.journal.read_rows(query, MailOutbox::counted_mails_max);
     if (!rows) return failed_with(Failure::unavailable);
     std::map<ShardNumber, std::uint64_t> sizes;
-    for (const Row& row : *rows)
-      if (scan.covers(row.shard)) ++sizes[row.shard];
+    for (const Row& row : *rows) ++sizes[row.shard];
     Page<Item> page;
     for (const auto& [shard, size] : sizes) {
       scan.add_entry(keys::shard_prefix(shard));
