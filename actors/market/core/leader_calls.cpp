@@ -54,14 +54,21 @@ bool LeaderCalls::serve(std::string_view question, TimeMs deadline,
                         const Callback<Told>& done) const {
   auto frame = decode_call(question);
   if (!frame) return false;
+  const auto handler = handlers_.find(CallNumber{frame->number});
+  // Half of the permits, and of the room for a peer's requests, stay free for other requests.
+  const bool is_crowded = 2 * *waiting_ >= std::min(waiting_max_, runtime().options.peer_asks_max);
+  if (handler == handlers_.end() ||
+      (is_crowded && handler->second.kind == CallKind::writes_and_waits)) {
+    done(Told{leader_calls::handed_back, {}});
+    return true;
+  }
   Invocation call{market_, {}, frame->step_ms, deadline};
   call.caller.user = std::move(frame->user);
-  const auto handler = handlers_.find(CallNumber{frame->number});
-  auto running = handler == handlers_.end()
-                     ? answered<std::string>(failed_with(Failure::unavailable))
-                     : handler->second(std::move(call), std::move(frame->arguments));
-  std::move(running).start([done](Answered<std::string> result) {
+  auto running = handler->second.run(std::move(call), std::move(frame->arguments));
+  std::move(running).start([done, &gauges = runtime().gauges](Answered<std::string> result) {
     if (result) return done(Told{0, *std::move(result)});
+    // A failed actor drops its commands, even one that it has committed.
+    if (gauges.actor_failed) return done(failed_with(Failure::unknown));
     if (is(result.error(), Failure::unavailable)) return done(Told{leader_calls::handed_back, {}});
     done(tl::unexpected{std::move(result.error())});
   });

@@ -81,7 +81,7 @@ class LeaderCalls {
   // Call it before the node starts.
   template <class... Calls>
   void define() {
-    (add(Calls::number, &run_encoded<Calls>), ...);
+    (add(Calls::number, {Calls::kind, &run_encoded<Calls>}), ...);
   }
 
   [[nodiscard]] const Runtime& runtime() const;
@@ -97,7 +97,10 @@ class LeaderCalls {
   [[nodiscard]] std::shared_ptr<void> permit_to_wait() const;
 
  private:
-  using Handler = Task<std::string> (*)(Invocation, std::string);
+  struct Handler {
+    CallKind kind;
+    Task<std::string> (*run)(Invocation, std::string);
+  };
 
   template <class Call>
   static Task<std::string> run_encoded(Invocation call, std::string arguments) {

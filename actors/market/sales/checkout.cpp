@@ -163,7 +163,7 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
   Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
   auto joined = co_await market.allocation.allocate(show, std::move(join), call.deadline());
   // Concurrent requests for different shows all pass the first check, so it is repeated.
-  if (market.rules.unpaid_places_max != 0 && joined.state->place.position != 0) {
+  if (joined.state->place.position != 0) {
     const auto within = co_await attempt(market.holds.require_room_to_wait(call, show, quantity));
     if (!within && is(within.error(), Rejection::too_many_unpaid_places)) {
       Allocator::Command leave = Allocator::LeaveList{call.user()};

@@ -167,13 +167,15 @@ Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules
   const CountAtHome request{
       {HolderKey::of(wanted.network.value_or(call.user())),
        HoldCount::in(runtime.shards.shard_of(wanted.slot), 1, wanted.places)}};
-  const auto sum = co_await at_leader(std::move(call), request);
+  const auto answer = co_await attempt(at_leader(std::move(call), request));
+  const std::optional<HoldCount> sum = answer.value_or(std::nullopt);
   const bool has_places =
       rules.unpaid_places_max == 0 || (sum && sum->places <= rules.unpaid_places_max);
   const bool has_orders = rules.repeated_holds_max == 0 || wanted.is_placed ||
                           (sum && sum->orders <= rules.repeated_holds_max);
   if (has_places && has_orders) co_return std::nullopt;
-  co_return sum&& runtime.forwarding ? sum->shards_among(runtime.shards.count()) : ShardSet{};
+  if (!sum || !runtime.forwarding) co_return ShardSet{};
+  co_return sum->shards_among(runtime.shards.count());
 }
 
 Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {

@@ -15,7 +15,7 @@ namespace usher {
 class RecentShows {
  public:
   static constexpr DurationMs age_ms_max = 250;
-  static constexpr std::size_t shows_max = 64;  // then all are forgotten
+  static constexpr std::size_t shows_max = 128;  // then all are forgotten
 
   // The show, if its read began less than `age_ms_max` ago. Times are by a steady clock.
   [[nodiscard]] std::optional<Seen<Show>> find(const ShowId& id, DurationMs now) const {

@@ -235,9 +235,17 @@ Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
   return read_aggregate<Show>(queries_.door(), id, deadline);
 }
 
+Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
+  if (!all_nodes_read_shows()) co_return failed_with(Failure::unavailable);
+  auto show = co_await attempt(
+      read_recent_aggregate<Show>(queries_.door(), id, RecentShows::age_ms_max, deadline));
+  if (show && show->state->stage == Show::Stage::published) co_return show;
+  co_return co_await get(id, deadline);
+}
+
 // A node that has a replica stops using its copy as soon as it has applied a change. So the copy of
 // a standalone node is always current, and never expires.
-Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
+Task<Seen<Show>> ShowService::get_cached(ShowId id) const {
   const Runtime& runtime = queries_.runtime();
   auto show = recent_->find(id, age_clock_ms());
   if (show && show->state->stage == Show::Stage::published) {
@@ -246,7 +254,13 @@ Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
     if (stored && *stored ? (*stored)->version <= show->version : runtime.forwarding != nullptr)
       return answered<Seen<Show>>(*std::move(show));
   }
-  return remembering(id, get(id, deadline));
+  const auto read = [this, id, &runtime](Callback<Seen<Show>> done) {
+    remembering(id, get(id, runtime.clock.now_ms() + runtime.options.stalled_append_ms))
+        .start(std::move(done));
+  };
+  return from_callback<Seen<Show>>([this, id, read](Callback<Seen<Show>> done) {
+    reads_.call(id.hex(), read, std::move(done));
+  });
 }
 
 DurationMs ShowService::age_clock_ms() const {

@@ -10,6 +10,7 @@
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
+#include "base/shared_calls.hpp"
 
 namespace usher {
 
@@ -49,6 +50,9 @@ class ShowService {
 
   // In a cluster it may miss an edit of the last 250 ms, but not the show's publication.
   Task<Seen<Show>> get_recent(ShowId id, TimeMs deadline) const;
+  // The same for one show that many requests need, as in a sale. They share one copy, and one read
+  // of its shard. Use get_recent() for many different shows.
+  Task<Seen<Show>> get_cached(ShowId id) const;
 
   // Published shows that are not cancelled, by start.
   Task<Page<ShowRow>> search(ShowSearch search) const;
@@ -72,6 +76,7 @@ class ShowService {
 
   RemoteQueries& queries_;
   const ListReaders& readers_;
+  mutable SharedCalls<Answered<Seen<Show>>> reads_;
   const std::shared_ptr<RecentShows> recent_;  // tasks may outlive this object
 };
 

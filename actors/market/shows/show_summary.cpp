@@ -55,7 +55,10 @@ Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {
   Occasions found;
   for (const ShowId& id : shows) {
     if (found.contains(id)) continue;
-    const auto show = co_await attempt(call.market.shows.get_recent(id, call.deadline()));
+    const ShowService& service = call.market.shows;
+    auto reading =
+        shows.size() == 1 ? service.get_cached(id) : service.get_recent(id, call.deadline());
+    const auto show = co_await attempt(std::move(reading));
     if (!show) break;
     found.emplace(id, show->state->details.occasion());
   }

@@ -116,6 +116,15 @@ TEST_CASE_FIXTURE(Sale, "a leader hands back a call that it does not know or can
           std::nullopt);
 }
 
+TEST_CASE_FIXTURE(Sale, "a leader with many waiting payments leaves the next to its sender") {
+  const OrderId id = place();
+  std::vector<std::shared_ptr<void>> permits(options.payments_awaited_max / 2);
+  for (auto& permit : permits) permit = at(*leader).market.leaders.permit_to_wait();
+  const std::uint64_t sent = other->node->gauges().asks_forwarded;
+  REQUIRE(await(pay(at(*other), id)));
+  CHECK(other->node->gauges().asks_forwarded > sent + 1);
+}
+
 TEST_CASE("an order is placed once, whenever its leader is lost") {
   const auto is_placed_once = [] {
     for (std::size_t turns = 0;; turns += 2) {
@@ -175,7 +184,7 @@ TEST_CASE("a leader that was replaced without its knowledge gives no outdated or
 
 TEST_CASE_FIXTURE(Sale, "a node reads a show again after 250 ms, or once it has applied a change") {
   const auto read = [&](const Member* member) {
-    return at(*member).market.shows.get_recent(shows[0], deadline());
+    return at(*member).market.shows.get_cached(shows[0]);
   };
   CHECK(cost(&Gauges::asks_of_peers, read(other)) == 1);
   CHECK(cost(&Gauges::asks_of_peers, read(other)) == 0);

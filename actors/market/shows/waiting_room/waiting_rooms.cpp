@@ -36,7 +36,7 @@ struct WaitingRooms::Visited {
 
 auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
                          std::string token) const -> Task<Visited> {
-  const auto show = co_await call.market.shows.get_recent(id, call.deadline());
+  const auto show = co_await call.market.shows.get_cached(id);
   Visited visited{show.state};
   const TimeMs now = call.market.now();
   if (show.state->is_taken_down) co_return rejected_as(Rejection::not_found);
