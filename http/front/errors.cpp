@@ -64,6 +64,23 @@ Response error_response(int status, std::string_view message) {
   return error_response(status, code_of(status), message);
 }
 
+Complaint complaint_of(ErrorCode code, Phrase message, std::string field) {
+  std::string english = message.english();
+  return {code, std::move(english), std::move(field), std::move(message)};
+}
+
+Response error_response(int status, ErrorCode code, Phrase message) {
+  return error_response(status, Complaints{complaint_of(code, std::move(message))});
+}
+
+Response error_response(int status, Phrase message) {
+  return error_response(status, code_of(status), std::move(message));
+}
+
+Response field_error(ErrorCode code, Phrase message, std::string field) {
+  return problem(Complaints{complaint_of(code, std::move(message), std::move(field))});
+}
+
 Response problem(Complaints complaints) { return error_response(400, std::move(complaints)); }
 
 Response not_authorized() { return error_response(401, "Not authorized"); }

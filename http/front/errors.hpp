@@ -14,6 +14,12 @@ namespace usher::http {
 // With the status' own code.
 [[nodiscard]] Response error_response(int status, std::string_view message);
 
+// These keep the phrase beside its English text, so that the error can be translated.
+[[nodiscard]] Complaint complaint_of(ErrorCode code, Phrase message, std::string field = {});
+[[nodiscard]] Response error_response(int status, ErrorCode code, Phrase message);
+[[nodiscard]] Response error_response(int status, Phrase message);
+[[nodiscard]] Response field_error(ErrorCode code, Phrase message, std::string field);  // 400
+
 // Validation: 400 with one entry for each broken rule.
 [[nodiscard]] Response problem(Complaints complaints);
 

@@ -8,11 +8,11 @@ namespace usher::http {
 
 Complaint must_be_between(ErrorCode code, std::string_view field, std::uint64_t min,
                           std::uint64_t max, std::string_view unit) {
-  std::string message{field};
-  message[0] = static_cast<char>(message[0] - 'a' + 'A');
-  message += " must be between " + std::to_string(min) + " and " + std::to_string(max);
-  if (!unit.empty()) message.append(" ").append(unit);
-  return {code, std::move(message), std::string{field}};
+  std::string title{field};
+  title[0] = static_cast<char>(title[0] - 'a' + 'A');
+  const Phrase message = phrase("{0} must be between {1} and {2}", title, min, max);
+  if (unit.empty()) return complaint_of(code, message, std::string{field});
+  return {code, message.english().append(" ").append(unit), std::string{field}};
 }
 
 tl::expected<std::string, Complaint> text_between(const JsonBody& body, std::string_view field,

@@ -1,9 +1,7 @@
 #include "http/front/json_body.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cfloat>
-#include <charconv>
 #include <cmath>
 #include <cstdint>
 #include <cstdlib>
@@ -19,125 +17,86 @@
 namespace usher::http {
 namespace {
 
-using Kind = JsonField::Kind;
+using Kind = JsonValue::Kind;
 
 // With long double, numbers that a double cannot hold ("1e309") are still numbers: the rule of
 // their field says what is wrong with them, instead of "malformed".
 using WideJson = nlohmann::basic_json<std::map, std::vector, std::string, bool, std::int64_t,
                                       std::uint64_t, long double>;
 
-// What JavaScript's String(number) prints: the shortest digits that mean the same double, without
-// an exponent between 1e-6 and 1e21.
-std::string number_as_javascript(const std::string& written) {
-  const double value = std::strtod(written.c_str(), nullptr);
-  if (!std::isfinite(value)) return value < 0 ? "-Infinity" : "Infinity";
-  const double size = std::abs(value);
-  const bool plain = value == 0 || (size >= 1e-6 && size < 1e21);
-  std::array<char, 64> text{};
-  const auto form = plain ? std::chars_format::fixed : std::chars_format::scientific;
-  const auto end =
-      std::to_chars(text.data(), text.data() + text.size(), value == 0 ? 0.0 : value, form);
-  std::string out{text.data(), end.ptr};
-  const auto exponent = out.find('e');  // 1e-07 is 1e-7 there
-  if (exponent != std::string::npos && out.size() == exponent + 4 && out[exponent + 2] == '0')
-    out.erase(exponent + 2, 1);
-  return out;
-}
-
-// Receives the parser's events; keeps the fields of the outermost object. Its functions are named
+// Receives the parser's events; builds the document. Its functions are named
 // and typed by nlohmann::json_sax; false stops the parser.
-class FieldReader {
+class DocumentReader {
  public:
-  explicit FieldReader(const BodyRules& rules)
-      : depth_max_(rules.depth_max), keys_max_(rules.keys_max), names_(rules.names) {}
+  DocumentReader(const BodyRules& rules, std::size_t text_bytes)
+      : depth_max_(rules.depth_max), keys_max_(rules.keys_max) {
+    document_.reserve(2 * text_bytes);
+  }
 
-  bool null() { return value({Kind::null, ""}); }
-  bool boolean(bool b) { return value({Kind::boolean, b ? "true" : "false"}); }
-  bool number_integer(std::int64_t n) { return value({Kind::number, std::to_string(n)}); }
-  bool number_unsigned(std::uint64_t n) { return value({Kind::number, std::to_string(n)}); }
+  bool null() { return value(Kind::null, ""); }
+  bool boolean(bool b) { return value(Kind::boolean, b ? "true" : "false"); }
+  bool number_integer(std::int64_t n) { return value(Kind::number, std::to_string(n)); }
+  bool number_unsigned(std::uint64_t n) { return value(Kind::number, std::to_string(n)); }
   bool number_float(long double number, const std::string& written) {
     const bool is_extreme = (std::abs(number) > DBL_MAX || std::abs(number) < DBL_MIN) &&
                             written.find_first_of("eE") != std::string::npos;
     if (is_extreme && ++extremes_ > extremes_max)
       return refuse("Too many numbers are out of range");
-    return value({Kind::number, written});
+    return value(Kind::number, written);
   }
-  bool string(std::string& text) { return value({Kind::string, std::move(text)}); }
+  bool string(std::string& text) { return value(Kind::string, text); }
   bool binary(WideJson::binary_t&) { return false; }  // no such thing in JSON text
 
-  bool start_object(std::size_t) { return open({Kind::object, ""}); }
-  bool start_array(std::size_t) { return open({Kind::empty_array, ""}); }
+  bool start_object(std::size_t) { return open(Kind::object); }
+  bool start_array(std::size_t) { return open(Kind::array); }
   bool end_object() { return close(); }
   bool end_array() { return close(); }
   bool key(std::string& name) {
     if (++keys_ > keys_max_)
       return refuse("The JSON has more than " + std::to_string(keys_max_) + " keys");
-    if (depth_ == 1) name_ = std::move(name);
+    name_ = name;
     return true;
   }
   template <class Exception>
   bool parse_error(std::size_t, const std::string&, const Exception& error) {
     // 406: a number beyond even a long double.
-    if (error.id == 406 && depth_ == 1)
+    if (error.id == 406 && document_.depth() == 1)
       error_ = {400, {code::number_out_of_range, "The number is out of range", name_}};
     return false;
   }
 
   [[nodiscard]] const BodyError& error() const { return error_; }
-  [[nodiscard]] JsonBody take() { return std::move(body_); }
+  [[nodiscard]] JsonDocument take() { return std::move(document_); }
 
  private:
   bool refuse(std::string why) {
     error_.complaint.message = std::move(why);
     return false;
   }
-  bool value(JsonField field) {
-    if (depth_ == 0) return false;  // the whole body is a number or a word
-    if (depth_ == 1 && !top_is_array_) set(std::move(field));
-    if (depth_ == 2) mark_array();
+  bool value(Kind kind, std::string_view text) {
+    if (document_.depth() == 0) return false;  // the whole body is a number or a word
+    document_.add(kind, name_, text);
+    name_.clear();
     return true;
   }
-  bool open(JsonField field) {
-    if (depth_ == depth_max_) return refuse("The JSON is nested too deeply");
-    if (depth_ == 0) top_is_array_ = field.kind == Kind::empty_array;
-    if (depth_ == 1 && !top_is_array_) set(std::move(field));
-    if (depth_ == 2) mark_array();
-    ++depth_;
+  bool open(Kind kind) {
+    if (document_.depth() == depth_max_) return refuse("The JSON is nested too deeply");
+    document_.open(kind, name_);
+    name_.clear();
     return true;
   }
   bool close() {
-    --depth_;
+    document_.close();
     return true;
   }
-  void set(JsonField field) {
-    current_ = nullptr;
-    if (!names_.empty() && std::find(names_.begin(), names_.end(), name_) == names_.end()) return;
-    for (auto& [name, known] : body_.fields)
-      if (name == name_) {
-        known = std::move(field);
-        current_ = &known;
-        return;
-      }
-    // No route has more fields than this.
-    if (body_.fields.size() < fields_max)
-      current_ = &body_.fields.emplace_back(name_, std::move(field)).second;
-  }
-  // Runs once per array element, so it must not compare names, which can be long.
-  void mark_array() {
-    if (current_ != nullptr && current_->kind == Kind::empty_array) current_->kind = Kind::array;
-  }
 
-  static constexpr std::size_t fields_max = 64;
   // Numbers that a double cannot hold: to read "1e4931" takes a hundred times as long as usual.
   static constexpr std::size_t extremes_max = 64;
 
   std::size_t depth_max_, keys_max_;
-  std::span<const std::string_view> names_;
-  std::size_t depth_ = 0, keys_ = 0, extremes_ = 0;
-  bool top_is_array_ = false;
-  std::string name_;
-  JsonBody body_;
-  JsonField* current_ = nullptr;  // the field of body_ being read; null if it is ignored
+  std::size_t keys_ = 0, extremes_ = 0;
+  std::string name_;  // of the next value
+  JsonDocument document_;
   BodyError error_{400, {code::malformed_json, "Malformed JSON"}};
 };
 
@@ -208,6 +167,53 @@ BodyError with_encoding_cause(BodyError error, std::string_view body) {
   return error;
 }
 
+// False if the body counts as {}.
+tl::expected<bool, BodyError> has_json(const Request& request, const BodyRules& rules) {
+  const auto unsupported = [](ErrorCode code, const char* why) {
+    return tl::unexpected{BodyError{415, {code, why}}};
+  };
+  if (request.body.empty()) return false;
+  const auto type = content_type_of(request);
+  if (rules.json_only && !is_plain(request))
+    return unsupported(code::unsupported_encoding,
+                       "The body must not be compressed: send it without Content-Encoding");
+  if (!type.is_json && rules.json_only)
+    return unsupported(code::unsupported_media_type,
+                       "The body must be JSON: send it with Content-Type: application/json");
+  if (!type.is_json) return rules.reads_any_type;
+  if (!type.is_utf8)
+    return tl::unexpected{
+        BodyError{rules.json_only ? 415 : 400,
+                  {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
+  return true;
+}
+
+JsonField::Kind field_kind_of(const JsonValue& value) {
+  using enum JsonField::Kind;
+  if (value.is_array()) return value.packed.empty() ? empty_array : array;
+  if (value.is_object()) return object;
+  if (value.is_string()) return string;
+  if (value.is_number()) return number;
+  return value.is_boolean() ? boolean : null;
+}
+
+JsonBody top_level_of(const JsonValue& root, std::span<const std::string_view> names) {
+  constexpr std::size_t fields_max = 64;
+  JsonBody body;
+  if (!root.is_object()) return body;
+  for (const JsonValue& member : root.children()) {
+    if (!names.empty() && std::ranges::count(names, member.key) == 0) continue;
+    JsonField field{field_kind_of(member), std::string{member.text}};
+    const auto known = std::ranges::find_if(
+        body.fields, [&](const auto& each) { return each.first == member.key; });
+    if (known != body.fields.end())
+      known->second = std::move(field);
+    else if (body.fields.size() < fields_max)
+      body.fields.emplace_back(member.key, std::move(field));
+  }
+  return body;
+}
+
 }  // namespace
 
 std::optional<std::string> JsonField::as_text() const {
@@ -248,30 +254,35 @@ Response problem(const BodyError& error) {
   return response;
 }
 
-tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyRules& rules) {
-  const auto unsupported = [](ErrorCode code, const char* why) {
-    return tl::unexpected{BodyError{415, {code, why}}};
-  };
-  if (request.body.empty()) return JsonBody{};
-  const auto type = content_type_of(request);
-  if (rules.json_only && !is_plain(request))
-    return unsupported(code::unsupported_encoding,
-                       "The body must not be compressed: send it without Content-Encoding");
-  if (!type.is_json && rules.json_only)
-    return unsupported(code::unsupported_media_type,
-                       "The body must be JSON: send it with Content-Type: application/json");
-  if (!type.is_json) return JsonBody{};
-  if (!type.is_utf8)
-    return tl::unexpected{
-        BodyError{rules.json_only ? 415 : 400,
-                  {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
-  FieldReader reader{rules};
+tl::expected<JsonDocument, BodyError> parse_json(std::string_view text, const BodyRules& rules) {
+  DocumentReader reader{rules, text.size()};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
-  if (request.body.find('\0') == std::string::npos &&
-      WideJson::sax_parse(with_plain_spaces(request.body), &reader))
+  if (text.find('\0') == std::string_view::npos &&
+      WideJson::sax_parse(with_plain_spaces(std::string{text}), &reader))
     return reader.take();
   if (!rules.json_only) return tl::unexpected{reader.error()};
-  return tl::unexpected{with_encoding_cause(reader.error(), request.body)};
+  return tl::unexpected{with_encoding_cause(reader.error(), text)};
+}
+
+tl::expected<JsonValue, BodyError> read_json(const Request& request, const BodyRules& rules) {
+  const auto is_json = has_json(request, rules);
+  if (!is_json) return tl::unexpected{is_json.error()};
+  if (!*is_json) return JsonValue{};
+  if (!request.json) {
+    auto document = parse_json(request.body, rules);
+    if (!document) return tl::unexpected{std::move(document.error())};
+    request.json = std::make_shared<const JsonDocument>(*std::move(document));
+  }
+  return request.json->root();
+}
+
+tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyRules& rules) {
+  const auto is_json = has_json(request, rules);
+  if (!is_json) return tl::unexpected{is_json.error()};
+  if (!*is_json) return JsonBody{};
+  const auto document = parse_json(request.body, rules);
+  if (!document) return tl::unexpected{document.error()};
+  return top_level_of(document->root(), rules.names);
 }
 
 }  // namespace usher::http

@@ -1,5 +1,4 @@
-// The fields of a JSON request body. Only the top level is kept: no route wants more. Numbers keep
-// the text they were written as, because money must not pass through floating point.
+// The parser of JSON request bodies. It gives a whole body, or a copy of its top-level fields.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "http/front/errors.hpp"
+#include "http/front/json_value.hpp"
 #include "http/front/message.hpp"
 
 namespace usher::http {
@@ -46,14 +46,25 @@ struct BodyRules {
   // False: a body that is not application/json counts as {}, and its Content-Encoding is not
   // looked at: what some clients rely on.
   bool json_only = true;
-  // What any route reads. Others are ignored, however many there are; empty: the first 64 are kept.
+  // The fields that parse_body() keeps, however many others there are. Empty: the first 64.
   std::span<const std::string_view> names = {};
   std::size_t keys_max = SIZE_MAX;  // of all its objects together
+  // Without json_only: a body of another type is read as JSON instead of counting as {}.
+  bool reads_any_type = false;
 };
 
 // An empty body counts as {}. 400: malformed, not UTF-8, too deep, neither an object nor an array.
 // 415: not JSON, compressed, in another charset than UTF-8.
 [[nodiscard]] tl::expected<JsonBody, BodyError> parse_body(const Request& request,
                                                            const BodyRules& rules);
+
+// The same for the whole body, which the request then owns. Only the first successful call parses,
+// so its limits on depth and keys are those that count.
+[[nodiscard]] tl::expected<JsonValue, BodyError> read_json(const Request& request,
+                                                           const BodyRules& rules);
+
+// An object or an array that is not the body of a request.
+[[nodiscard]] tl::expected<JsonDocument, BodyError> parse_json(std::string_view text,
+                                                               const BodyRules& rules = {});
 
 }  // namespace usher::http

@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/phrase.hpp"
+
 namespace usher::http {
 
 // Names are compared without case; a repeated name stays repeated.
@@ -20,6 +22,8 @@ struct Headers {
   [[nodiscard]] std::optional<std::string> joined(std::string_view name) const;
   void add(std::string name, std::string value);
 };
+
+class JsonDocument;  // json_value.hpp
 
 struct Request {
   std::string method;                                      // as sent: methods are case-sensitive
@@ -33,6 +37,8 @@ struct Request {
   bool secure = false;  // TLS here or at a trusted proxy
   std::vector<std::pair<std::string, std::string>> path_params;  // set by the router
   std::string forwarded_host = {};  // a trusted proxy's X-Forwarded-Host, unchecked; or empty
+  std::string_view pattern = {};    // of its route; set by the router, which owns the text
+  mutable std::shared_ptr<const JsonDocument> json = {};  // the body, once read_json() has it
 
   [[nodiscard]] std::string_view path_param(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_param(std::string_view name) const;
@@ -92,7 +98,10 @@ struct Complaint {
   ErrorCode code;
   std::string message;
   std::string field = {};
-  bool operator==(const Complaint&) const = default;
+  Phrase phrase = {};  // the message for other languages; may be empty
+  bool operator==(const Complaint& other) const {
+    return code == other.code && message == other.message && field == other.field;
+  }
 };
 using Complaints = std::vector<Complaint>;
 

@@ -154,7 +154,7 @@ Router::Match Router::match(Request& request) const {
     for (std::size_t i = 0; i < search.values.size(); ++i)
       request.path_params.emplace_back(search.found->param_names[i], search.values[i]);
     match.handler = &search.found->handler;
-    match.pattern = search.found->pattern;
+    match.pattern = request.pattern = search.found->pattern;
   } else if (!search.methods.empty()) {
     match.pattern = search.first_pattern;
     match.allow = allow_header(std::move(search.methods));

@@ -33,7 +33,7 @@ class Router {
     std::string_view pattern;  // for metrics and logs: bounded number of values; the router's
     std::string allow;         // "GET, POST": set when the path exists under other methods
   };
-  // Fills request.path_params. Thread-safe once all routes are added.
+  // Fills request.path_params and request.pattern. Thread-safe once all routes are added.
   [[nodiscard]] Match match(Request& request) const;
 
  private:

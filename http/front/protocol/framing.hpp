@@ -26,7 +26,7 @@ struct FramingLimits {
   std::size_t chunk_overhead_bytes_max = 16'384;  // all chunk lines of one body together
   std::size_t trailer_bytes_max = 4'096;
   // Requests that this function selects have the following limit on their body instead.
-  bool (*is_upload)(std::string_view method, std::string_view target) = nullptr;
+  std::function<bool(std::string_view method, std::string_view target)> is_upload = {};
   std::size_t upload_bytes_max = 0;
   // Asked before an upload that may exceed body_bytes_max is read. False: 401. Empty: anybody may.
   std::function<bool(const Headers&)> may_upload = {};
