@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <nlohmann/json.hpp>
 
 #include "actors/market/core/sealing.hpp"
 #include "base/byte_order_mark.hpp"
@@ -11,6 +10,7 @@
 #include "http/front/ascii.hpp"
 #include "http/front/base64.hpp"
 #include "http/front/bearer.hpp"
+#include "http/front/json_body.hpp"
 #include "http/requests/token_cache.hpp"
 
 namespace usher::http {
@@ -20,37 +20,31 @@ constexpr std::string_view second_cookie_name = "session";
 // A request with more cookies of one name is an attack on our time.
 constexpr std::size_t cookies_of_a_name_max = 4;
 
-using Json = nlohmann::json;
-
-// nullopt unless it is the text of an object. The bytes are limited by the caller.
-std::optional<Json> json_object(std::string_view text) {
-  auto json = Json::parse(text, nullptr, /*allow_exceptions=*/false);
-  if (!json.is_object()) return std::nullopt;
-  return json;
+// A text that is not JSON gives an object without members. The caller limits its size.
+JsonDocument json_object(std::string_view text) {
+  return parse_json(text, {.depth_max = text.size(), .json_only = false}).value_or(JsonDocument{});
 }
 
-std::optional<Json> json_part(std::string_view base64_text) {
-  const auto text = from_base64(base64_text);
-  return text ? json_object(*text) : std::nullopt;
+JsonDocument json_part(std::string_view base64_text) {
+  return json_object(from_base64(base64_text).value_or(""));
 }
 
-std::optional<std::string> text_member(const Json& object, const char* name) {
+std::optional<std::string> text_member(const JsonValue& object, const char* name) {
   const auto found = object.find(name);
-  if (found == object.end() || !found->is_string()) return std::nullopt;
-  return found->get<std::string>();
+  if (!found || !found->is_string()) return std::nullopt;
+  return std::string{found->text};
 }
 
 // NumericDate: seconds, possibly with a fraction, which is dropped.
-std::optional<std::int64_t> time_member(const Json& object, const char* name) {
+std::optional<std::int64_t> time_member(const JsonValue& object, const char* name) {
   const auto found = object.find(name);
-  if (found == object.end() || !found->is_number()) return std::nullopt;
-  const auto seconds = found->get<double>();
-  if (!(std::abs(seconds) < 1e15)) return std::nullopt;
-  return static_cast<std::int64_t>(std::floor(seconds));
+  const auto seconds = found ? found->as_double() : std::nullopt;
+  if (!seconds || std::abs(*seconds) >= 1e15) return std::nullopt;
+  return static_cast<std::int64_t>(std::floor(*seconds));
 }
 
 // A member that is there but is not a time is a reason to refuse, not to ignore it.
-bool is_absent_or_time(const Json& object, const char* name) {
+bool is_absent_or_time(const JsonValue& object, const char* name) {
   return !object.contains(name) || time_member(object, name);
 }
 
@@ -58,12 +52,11 @@ bool is_absent_or_time(const Json& object, const char* name) {
 constexpr const char* session_version_claim = "sv";
 constexpr std::uint64_t session_version_max = std::uint64_t{1} << 53;  // exact in every JSON
 
-std::optional<std::uint64_t> session_version(const Json& payload) {
+std::optional<std::uint64_t> session_version(const JsonValue& payload) {
   const auto found = payload.find(session_version_claim);
-  if (found == payload.end()) return 0;
-  if (!found->is_number_unsigned()) return std::nullopt;
-  const auto version = found->get<std::uint64_t>();
-  return version <= session_version_max ? std::optional(version) : std::nullopt;
+  if (!found) return 0;
+  const auto version = found->as_unsigned();
+  return version <= session_version_max ? version : std::nullopt;
 }
 
 // Ours, and that of most libraries.
@@ -75,7 +68,7 @@ const std::string& usual_header() {
 bool is_known_header(std::string_view text) {
   if (text == usual_header()) return true;
   const auto header = json_part(text);
-  return header && text_member(*header, "alg") == "HS256" && !header->contains("crit");
+  return text_member(header.root(), "alg") == "HS256" && !header.root().contains("crit");
 }
 
 // nullopt unless a holder of the key has signed it and it is a session.
@@ -88,7 +81,7 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
   // A third dot would be part of the signature, where it is no digit.
   const auto mac = from_base64(token.substr(second + 1));
   const auto is_signed_with = [&](std::string_view key) {
-    const auto expected = hmac_of(key, token.substr(0, second));
+    const auto expected = hmac_with_kept_key(key, token.substr(0, second));
     return mac && !expected.empty() && equal_in_constant_time(*mac, expected);
   };
   if (!is_signed_with(options.key) && !is_signed_with(with_bom_toggled(options.key)))
@@ -96,17 +89,17 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
 
   // From here on the text is one that a holder of the key has signed.
   if (!is_known_header(token.substr(0, first))) return std::nullopt;
-  const auto payload = json_part(token.substr(first + 1, second - first - 1));
-  if (!payload) return std::nullopt;
+  const auto document = json_part(token.substr(first + 1, second - first - 1));
+  const JsonValue payload = document.root();
   for (const char* name : {"exp", "nbf", "iat"})
-    if (!is_absent_or_time(*payload, name)) return std::nullopt;
-  const auto id = text_member(*payload, "id");
+    if (!is_absent_or_time(payload, name)) return std::nullopt;
+  const auto id = text_member(payload, "id");
   if (!id || id->empty() || id->size() > options.user_id_bytes_max) return std::nullopt;
-  const auto version = session_version(*payload);
+  const auto version = session_version(payload);
   if (!version) return std::nullopt;
-  Claims claims{{UserId{*id}, text_member(*payload, "email"), time_member(*payload, "iat")},
-                time_member(*payload, "exp"),
-                time_member(*payload, "nbf")};
+  Claims claims{{UserId{*id}, text_member(payload, "email"), time_member(payload, "iat")},
+                time_member(payload, "exp"),
+                time_member(payload, "nbf")};
   claims.session.version = *version;
   return claims;
 }
@@ -144,8 +137,7 @@ std::optional<std::string> token_in(std::string_view holder) {
     if (rest.substr(token.size()) == behind && token.find('\\') == std::string_view::npos)
       return std::string{token};
   }
-  const auto object = json_object(holder);
-  return object ? text_member(*object, "jwt") : std::nullopt;
+  return text_member(json_object(holder).root(), "jwt");
 }
 
 std::optional<Claims> claims_of_cookie(const AuthOptions& options, std::string_view value) {

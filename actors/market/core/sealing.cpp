@@ -41,20 +41,33 @@ MacContext new_hmac() {
   return made;
 }
 
-}  // namespace
-
-std::string hmac_of(std::string_view key, std::string_view text) {
+// A key whose data is null means the context's last key. Empty on failure.
+std::string mac_with(MacContext& context, std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
   std::size_t size = 0;
-  thread_local MacContext context;  // making one takes longer than a token's signature
   if (!context) context = new_hmac();
-  if (key.empty()) key = "";  // a null pointer would mean the key before
   const bool is_done = context &&
                        EVP_MAC_init(context.get(), bytes_of(key), key.size(), nullptr) == 1 &&
                        EVP_MAC_update(context.get(), bytes_of(text), text.size()) == 1 &&
                        EVP_MAC_final(context.get(), mac.data(), &size, mac.size()) == 1;
   if (!is_done) return {};
   return {reinterpret_cast<const char*>(mac.data()), size};
+}
+
+}  // namespace
+
+std::string hmac_of(std::string_view key, std::string_view text) {
+  thread_local MacContext context;  // making one takes longer than a token's signature
+  return mac_with(context, key.empty() ? "" : key, text);
+}
+
+std::string hmac_with_kept_key(std::string_view key, std::string_view text) {
+  if (key.empty()) return hmac_of(key, text);
+  thread_local MacContext context;
+  thread_local std::string kept;
+  std::string mac = mac_with(context, key == kept ? std::string_view{} : key, text);
+  kept = mac.empty() ? "" : key;
+  return mac;
 }
 
 // nonce, tag, text
