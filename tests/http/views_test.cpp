@@ -7,6 +7,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
+#include "http/views/occasion_view.hpp"
 
 namespace views_test {
 
@@ -175,6 +176,21 @@ TEST_CASE("blanks are taken off both ends, also those of other scripts") {
 TEST_CASE("values in links are percent-encoded") {
   CHECK(percent_encoded("aZ09-._~") == "aZ09-._~");
   CHECK(percent_encoded("a b&c=\xC3\xBC>") == "a%20b%26c%3D%C3%BC%3E");
+}
+
+TEST_CASE("an order's show is rendered again when it has changed, or is another in its slot") {
+  const auto rendered = [](const ShowId& id, const std::string& venue) {
+    const Occasions shows{{id, {"Hamlet", venue, "", "UTC", 0, {}, {}}}};
+    return nlohmann::json::parse(json_of([&](JsonWriter& json) {
+             write_occasion(json.begin_object(), id, shows);
+             json.end_object();
+           }))
+        .at("show");
+  };
+  const ShowId first = ShowId::mint(0, 7, 1), second = ShowId::mint(0, 7, 2);
+  CHECK(rendered(first, "Hall").at("venue") == "Hall");
+  CHECK(rendered(first, "Park").at("venue") == "Park");
+  CHECK(rendered(second, "Park").at("id") == second.hex());
 }
 
 }  // namespace views_test
