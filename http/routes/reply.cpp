@@ -15,7 +15,6 @@
 #include <memory>
 #include <optional>
 
-#include "base/log/log.hpp"
 #include "http/front/waits.hpp"
 #include "http/views/problem.hpp"
 
@@ -36,13 +35,7 @@ http::Response TaskErrors<http::Response>::from(const http::BodyError& error) {
 
 // An exception of a library or a bug is one failed request, not a failed node.
 http::Response TaskErrors<http::Response>::from_exception() {
-  try {
-    throw;
-  } catch (const std::exception& error) {
-    log::error("a route failed", {{"why", error.what()}});
-  } catch (...) {
-    log::error("a route failed", {{"why", "an exception of an unknown type"}});
-  }
+  log_exception("a route failed");
   return http::internal_error();
 }
 
@@ -54,6 +47,10 @@ using task_detail::Chain;
 using task_detail::OwnedStep;
 using task_detail::Step;
 using task_detail::StepWithResult;
+
+Response either_of(tl::expected<Response, Response>&& result) {
+  return std::move(result ? *result : result.error());
+}
 
 // The connection's coroutine, while it waits for the response. Only its thread touches this.
 class Connection final : public Wait {
@@ -95,8 +92,8 @@ class RouteChain final : public Chain {
   }
 
   Step* run(const std::shared_ptr<Chain>&) override {
-    auto& result = StepWithResult<Response, Response>::result_of(*route_);
-    Response response = std::move(result ? *result : result.error());
+    Response response =
+        either_of(std::move(StepWithResult<Response, Response>::result_of(*route_)));
     route_.reset();
     connection_->answer(std::move(response));
     return nullptr;
@@ -186,10 +183,7 @@ void start(Reply reply, asio::any_io_executor home, const std::shared_ptr<Connec
 }  // namespace
 }  // namespace serving
 
-Reply response_of(Reply reply) {
-  auto result = co_await attempt(std::move(reply));
-  co_return std::move(result ? *result : result.error());
-}
+Reply response_of(Reply reply) { co_return serving::either_of(co_await attempt(std::move(reply))); }
 
 RouteTask<> pause_for(DurationMs delay_ms) {
   return RouteTask<>{task_detail::OwnedStep{new serving::Pause{delay_ms}}};

@@ -8,8 +8,12 @@
 
 namespace usher {
 
+void log_exception(const char* what_failed) {
+  log::error(what_failed, {{"why", words_of(std::current_exception())}});
+}
+
 Refusal TaskErrors<Refusal>::from_exception() {
-  log::error("a use case failed", {{"why", words_of(std::current_exception())}});
+  log_exception("a use case failed");
   return failed_with(Failure::unknown).value();
 }
 

@@ -21,6 +21,9 @@ namespace usher {
 template <class E>
 struct TaskErrors;
 
+// Logs the exception that is being handled.
+void log_exception(const char* what_failed);
+
 template <>
 struct TaskErrors<Refusal> {
   static constexpr bool runs_at_home = false;
