@@ -156,6 +156,7 @@ struct JournalSettings {
   std::size_t write_buffers_bytes = 0;
   std::size_t wal_bytes_max = 0;
   std::int64_t acked_sync_ms = 1'000;
+  std::int64_t erase_delay_ms = 600'000;
 };
 
 struct ActorSettings {

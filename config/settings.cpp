@@ -355,6 +355,9 @@ std::vector<Setting> all_settings() {
       duration(SETTING(journal, acked_sync_ms), 10, minute,
                "How often the highest acknowledged position is saved outside the log, to detect "
                "lost writes."),
+      duration(SETTING(journal, erase_delay_ms), 100, day,
+               "How long erased personal data may wait for its removal from the files. All "
+               "erasures within this time share one rewrite."),
 
       count(SETTING(actors, scheduler_threads), 0, 1'024,
             "Actor scheduler threads. 0: half the cores, leaving the rest to the HTTP server."),

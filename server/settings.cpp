@@ -24,6 +24,7 @@ RocksdbOptions rocksdb_options(const Sized& sized) {
   options.write_buffers_bytes = config.journal.write_buffers_bytes;
   options.wal_bytes_max = config.journal.wal_bytes_max;
   options.acked_sync_interval = std::chrono::milliseconds(config.journal.acked_sync_ms);
+  options.erase_delay = std::chrono::milliseconds(config.journal.erase_delay_ms);
   return options;
 }
 

@@ -17,12 +17,14 @@ namespace usher {
 namespace erasing {
 namespace {
 
-// Erasures within this time share one pass.
+// Erasures within this time are emptied together.
 constexpr std::chrono::milliseconds delay{500};
 // After a pass the eraser rests this many times as long, which bounds its share of the disk.
 constexpr int rest_factor = 9;
 constexpr std::chrono::milliseconds reader_pause{20};
 constexpr int reader_pauses_max = 50;
+// The value of a marker that only waits for the rewrite.
+constexpr const char* emptied = "emptied";
 
 using Iterator = std::unique_ptr<rocksdb::Iterator>;
 
@@ -41,10 +43,14 @@ std::string erasure_marker(std::string_view record_key) {
   return ByteWriter{}.u16(keys::no_shard).raw("erasure").raw(record_key).take();
 }
 
-Eraser::Eraser(RocksdbDatabase& database, WriteBehind& behind)
+Eraser::Eraser(RocksdbDatabase& database, WriteBehind& behind,
+               std::chrono::milliseconds rewrite_delay)
     : database_(database), behind_(behind) {
-  behind_.on_erasure([this] { wake(); });
-  if (!pending().empty()) wake();
+  // What a start finds is not delayed again, or repeated crashes would postpone it for ever. Some
+  // markers may still be on their way from the redo log.
+  const bool is_recovering = behind_.anything_waits();
+  behind_.on_erasure([this, rewrite_delay] { wake(rewrite_delay); });
+  if (is_recovering || !pending().empty()) wake({});
 }
 
 Eraser::~Eraser() {
@@ -55,39 +61,58 @@ Eraser::~Eraser() {
   static_cast<void>(erase_pending());
 }
 
-void Eraser::wake() {
+void Eraser::wake(std::chrono::milliseconds rewrite_delay) {
   const std::lock_guard lock{mutex_};
-  has_work_ = true;
+  has_new_ = true;
+  rewrite_at_ =
+      std::min(rewrite_at_.value_or(Clock::time_point::max()), Clock::now() + rewrite_delay);
   if (!thread_.joinable())
     thread_ = std::jthread{[this](const std::stop_token& stop) { run(stop); }};
   woken_.notify_one();
 }
 
 void Eraser::run(const std::stop_token& stop) {
-  using Clock = std::chrono::steady_clock;
   ::pthread_setname_np(::pthread_self(), "eraser");
   std::unique_lock lock{mutex_};
-  for (Clock::time_point rested; woken_.wait(lock, stop, [this] { return has_work_; });) {
-    woken_.wait_until(lock, stop, std::max(rested, Clock::now() + erasing::delay),
-                      [] { return false; });
+  for (Clock::time_point rested;
+       woken_.wait(lock, stop, [this] { return rewrite_at_.has_value(); });) {
+    const auto due = std::max(rested, rewrite_at_.value());
+    woken_.wait_until(lock, stop, due, [this] { return has_new_; });
+    woken_.wait_for(lock, stop, erasing::delay, [] { return false; });
     if (stop.stop_requested() || database_.first_failure->happened()) return;
-    has_work_ = false;
-    lock.unlock();
+    has_new_ = false;
     const auto began = Clock::now();
+    if (began < due) {
+      lock.unlock();
+      empty_new();
+      lock.lock();
+      continue;
+    }
+    rewrite_at_.reset();
+    lock.unlock();
     const bool is_done = erase_pending();
     rested = Clock::now() + erasing::rest_factor * (Clock::now() - began);
     lock.lock();
-    has_work_ = has_work_ || !is_done;
+    if (!is_done) rewrite_at_ = due;
   }
+}
+
+void Eraser::empty_new() {
+  const std::lock_guard one_at_a_time{pass_};
+  std::vector<std::string> records;
+  rocksdb::WriteBatch markers;
+  for (const Pending& each : pending(/*only_new=*/true)) {
+    if (each.record) empty_records(*each.record, records);
+    succeeded(markers.Put(database_.family(Family::meta), each.marker, erasing::emptied));
+  }
+  succeeded(database_.write_unlogged(markers));
 }
 
 bool Eraser::erase_pending() {
   const std::lock_guard one_at_a_time{pass_};
-  std::vector<Pending> erasures;
-  {
-    const auto still = behind_.catch_up();  // so that each marker has its whole entry
-    erasures = pending();
-  }
+  // The markers are read outside the standstill, because a batch can have many.
+  static_cast<void>(behind_.catch_up());
+  const std::vector<Pending> erasures = pending();
   if (erasures.empty()) return true;
   std::vector<std::string> records, snapshots;
   rocksdb::WriteBatch markers_again, markers_gone;
@@ -114,11 +139,12 @@ bool Eraser::erase_pending() {
   return succeeded(database_.write_unlogged(markers_gone));
 }
 
-std::vector<Eraser::Pending> Eraser::pending() const {
+std::vector<Eraser::Pending> Eraser::pending(bool only_new) const {
   const std::string prefix = erasure_marker("");
   std::vector<Pending> found;
   const erasing::Iterator at{database_.db->NewIterator({}, database_.family(Family::meta))};
   for (at->Seek(prefix); at->Valid() && at->key().starts_with(prefix); at->Next()) {
+    if (only_new && at->value() == erasing::emptied) continue;
     Pending& each = found.emplace_back(Pending{at->key().ToString(), {}});
     const std::string key = each.marker.substr(prefix.size());
     std::string bytes;

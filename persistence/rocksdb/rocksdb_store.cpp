@@ -428,7 +428,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   redo_number_ = redo.end.number;
   bound_at_start_ = bound_of(redo.end);
   purger_ = std::make_unique<Purger>(*database_, *behind_);
-  eraser_ = std::make_unique<Eraser>(*database_, *behind_);
+  eraser_ = std::make_unique<Eraser>(*database_, *behind_, options.erase_delay);
   if (auto made = make_acked(bound_at_start_); !made) return made;
   for (const fs::path& each : {acked_path(data_dir), data_dir / "lock", database_folder(data_dir)})
     places_.emplace_back(each);

@@ -70,6 +70,8 @@ struct RocksdbOptions {
   // safe.
   bool syncs = true;
   rocksdb::Env* env = nullptr;  // null: the real one. Must outlive the store.
+  // Erasures within this time share one rewrite of the files that hold their data.
+  std::chrono::milliseconds erase_delay{0};
 };
 
 // One backup of a folder of backups.

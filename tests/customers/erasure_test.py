@@ -10,6 +10,10 @@ from traces import files_with, rare_address, traces_of
 
 
 class ErasureCase(ShopCase):
+    def setUp(self):
+        super().setUp()
+        self.settings |= {"journal.erase_delay": "100ms"}
+
     def close(self, user, password=PASSWORD):
         headers = user.session | {"Idempotency-Key": user.email}
         self.node.call("DELETE", "/api/users/me", {"password": password}, headers, 204)
@@ -114,6 +118,7 @@ class OneNode(ErasureCase):
         self.assertIn("stranded tickets", failed["error"])
 
     def test_an_erasure_that_a_crash_interrupts_ends_after_the_next_start(self):
+        del self.settings["journal.erase_delay"]
         self.start()
         ann = self.sign_up(rare_address())
         self.close(ann)
@@ -122,6 +127,7 @@ class OneNode(ErasureCase):
         self.wait_until_erased(ann, "data")
 
     def test_a_backup_right_after_a_closing_has_nothing_of_the_account(self):
+        del self.settings["journal.erase_delay"]
         self.start()
         ann = self.sign_up(rare_address())
         self.close(ann)

@@ -9,6 +9,7 @@ from traces import rare_address, traces_of
 
 
 class Members(SharedShop):
+    settings = {"journal.erase_delay": "100ms"}
     sends_mail = True
 
     def setUp(self):

@@ -95,6 +95,49 @@ TEST_CASE_FIXTURE(ErasureSpec, "a store finishes its erasures before it closes")
   CHECK(is_gone());
 }
 
+TEST_CASE_FIXTURE(ErasureSpec, "a delayed erasure empties its records and writes no table yet") {
+  place.options.erase_delay = std::chrono::hours{1};
+  restart();
+  const auto tables = [&] {
+    auto all = files(place.dir);
+    std::erase_if(all, [](const auto& file) { return !file.first.ends_with(".sst"); });
+    return all;
+  };
+  const auto before = tables();
+  erase();
+  REQUIRE(testing::eventually([&] { return payloads_of("ann").at(1).empty(); }));
+  REQUIRE(write(to_stream(1, "ben", 1, {erasing})).has_value());
+  REQUIRE(testing::eventually([&] { return payloads_of("ben").at(0).empty(); }));
+  CHECK(tables() == before);
+
+  SUBCASE("a stop ends the delay") {
+    journal.reset();
+    place.close();
+    CHECK(is_gone());
+    CHECK_FALSE(is_in_files(place.dir, of_another));
+  }
+  SUBCASE("a crash ends it too") {
+    DiskPlace crashed;
+    crashed.close();
+    REQUIRE(copy_at_one_moment(place.dir, crashed.dir));
+    crashed.options = place.options;
+    crashed.open();
+    CHECK(testing::eventually([&] { return !is_in_files(crashed.dir, secret); }));
+  }
+}
+
+TEST_CASE_FIXTURE(ErasureSpec, "a delayed erasure is not postponed by later ones") {
+  place.options.erase_delay = std::chrono::seconds{1};
+  restart();
+  erase();
+  int later = 0;
+  CHECK(testing::eventually([&] {
+    REQUIRE(
+        write(to_stream(2, "guest " + std::to_string(++later) + ".", 0, {erasing})).has_value());
+    return is_gone();
+  }));
+}
+
 TEST_CASE_FIXTURE(ErasureSpec, "an erasure waits for a reader, and survives a crash meanwhile") {
   restart();
   auto reader = place.store().moment();

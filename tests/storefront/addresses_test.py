@@ -9,6 +9,7 @@ from traces import files_with
 
 
 class Addresses(SharedShop):
+    settings = {"journal.erase_delay": "100ms"}
     sends_mail = True
 
     def ask(self, person, mailbox):
