@@ -67,10 +67,12 @@ void check_rewritten_state(std::string_view bytes, std::string_view again) {
 
 template <class A>
 void check_state(std::string_view bytes) {
-  const auto state = decode_state<A>(bytes);
+  auto state = decode_state<A>(bytes);
   if (!state) return;
   const auto again = encode_state(*state);
   check_rewritten_state(bytes, again);
+  if constexpr (std::is_same_v<A, Voucher>)
+    if (state->reservations.size() > Voucher::listed_max) state = state->summary();
   demand(decode_state<A>(again) == state);
 }
 

@@ -106,6 +106,18 @@ class Codes(CodeShop):
         self.assertEqual(sum(self.available(date["id"]) for date in season["dates"]), 197)
         self.assertEqual(self.uses(code), [0, 3])
 
+    def test_many_reserved_uses_survive_a_crash(self):
+        show, code = self.seller.publish(), self.code(percentOff=10, maxUses=12)
+        buyers = [self.person() for _ in range(12)]
+        orders = [self.order(buyer, show).json for buyer in buyers]
+        self.restart()
+        self.assertEqual([each["reserved"] for each in self.seller.does("GET", "codes")], [12])
+        self.assert_refused(self.order(self.ann, show), "code_used_up", "code")
+        buyers[0].pay(orders[0])
+        buyers[1].cancel(orders[1])
+        eventually("the uses", lambda: self.uses(code) == [1, 10])
+        self.assertEqual(outcome(self.order(self.ann, show)), "201")
+
     def test_a_repeated_order_takes_one_use_and_a_refund_returns_none(self):
         show, code = self.seller.publish(), self.code(percentOff=10, maxUses=1)
         first, again = (self.ann.call("POST", "orders", key="once", code="FRIENDS", **places(show))

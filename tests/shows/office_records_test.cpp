@@ -21,6 +21,10 @@ void check_vouchers(std::set<std::string>& read) {
   check_golden_event<Voucher>(folder, "reserved", Voucher::Reserved{reservation}, read);
   check_golden_event<Voucher>(folder, "settled", Voucher::Settled{order, true}, read);
   check_golden_state<Voucher>(folder, "voucher", {seller, "A", terms, 6, 7, {reservation}}, read);
+  const Voucher::State summary{seller, "A", terms, 6, 7, {}, 8, 9};
+  check_golden_state<Voucher>(folder, "voucher", summary, read, [&](auto state, int schema) {
+    return schema == 1 ? Voucher::State{seller, "A", terms, 6, 7, {reservation}} : state;
+  });
 }
 
 void check_documents(std::set<std::string>& read) {

@@ -83,10 +83,9 @@ Task<Seen<Allocator>> hold_with_code(Invocation call, ShowId show, Allocator::Ho
   co_return held;
 }
 
-Task<std::size_t> check_uses(Invocation call, VoucherId id) {
-  const auto voucher = co_await call.market.vouchers.get(id, call.deadline());
+Task<std::size_t> check_uses(Invocation call, VoucherId id, UsesToCheck uses) {
   std::vector<Task<Seen<Voucher>>> checks;
-  for (const Voucher::Reservation& each : voucher.state->reservations)
+  for (const Voucher::Reservation& each : uses.reservations)
     if (each.check_at <= call.market.now() && checks.size() < code_uses::checks_at_once)
       checks.push_back(code_uses::check(call, id, each));
   co_return co_await usher::all_of(std::move(checks));

@@ -32,6 +32,6 @@ Task<Seen<Allocator>> hold_with_code(Invocation call, ShowId show, Allocator::Ho
                                      FoundCode code);
 
 // For the reminder: reads the orders of some overdue reservations.
-Task<std::size_t> check_uses(Invocation call, VoucherId id);
+Task<std::size_t> check_uses(Invocation call, VoucherId id, UsesToCheck uses);
 
 }  // namespace usher

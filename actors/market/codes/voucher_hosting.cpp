@@ -1,5 +1,8 @@
 #include "actors/market/codes/voucher_hosting.hpp"
 
+#include <algorithm>
+#include <set>
+
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
@@ -14,8 +17,9 @@ std::vector<ViewRow> Hosted<Voucher>::rows(const VoucherId& id, const Voucher::S
   return {{View::vouchers_by_seller, key.take()}};
 }
 
-void Hosted<Voucher>::perform(const Outbox& outbox, const VoucherId& id, const Voucher::Effect&) {
-  static_cast<const MarketGauges&>(outbox.runtime().gauges).check_uses(id);
+void Hosted<Voucher>::perform(const Outbox& outbox, const VoucherId& id,
+                              const Voucher::Effect& effect) {
+  static_cast<const MarketGauges&>(outbox.runtime().gauges).check_uses(id, effect);
 }
 
 void Hosted<Voucher>::explain(Refusal& refusal, const Voucher::State* state,
@@ -26,6 +30,36 @@ void Hosted<Voucher>::explain(Refusal& refusal, const Voucher::State* state,
       state->used < state->terms.uses_max.value_or(state->used + 1))
     refusal.detail =
         "Unpaid orders hold the remaining uses of this code. Try again later, or order without it";
+}
+
+// An attempt is open if its last event reserved it. So this reads the stream backwards, and stops
+// at the oldest open reservation.
+tl::expected<AnyState, StorageError> Hosted<Voucher>::complete_state(
+    const Journal& journal, ShardNumber shard, std::string_view stream, Version version,
+    const AnyState& stored, Reach reach) {
+  if (state_as<Voucher>(stored.get())->omitted == 0) return stored;
+  if (reach == Reach::memory) return tl::unexpected{StorageError::not_in_memory};
+  const auto state = std::make_shared<Voucher::State>(*state_as<Voucher>(stored.get()));
+  std::set<OrderId> seen;
+  while (version > 0 && state->omitted > 0) {
+    const Version page = std::min<Version>(version, replay_page_records);
+    version -= page;
+    const auto records = journal.read_stream(shard, stream, version, page);
+    if (!records) return tl::unexpected{records.error()};
+    if (records->size() != page) return nullptr;
+    for (auto each = records->rbegin(); each != records->rend() && state->omitted > 0; ++each) {
+      const auto event = decode_event<Voucher>(each->type, each->schema, each->payload);
+      if (!event) return nullptr;
+      if (const auto* settled = std::get_if<Voucher::Settled>(&*event))
+        seen.insert(settled->attempt);
+      const auto* reserved = std::get_if<Voucher::Reserved>(&*event);
+      if (!reserved || !seen.insert(reserved->reservation.attempt).second) continue;
+      state->reservations.push_back(reserved->reservation);
+      --state->omitted;
+    }
+  }
+  std::ranges::reverse(state->reservations);
+  return state->omitted == 0 ? state : nullptr;
 }
 
 template struct Compiled<Voucher>;

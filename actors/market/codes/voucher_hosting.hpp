@@ -15,6 +15,12 @@ struct Hosted<Voucher> : HostedPlainly<Voucher> {
   static void perform(const Outbox& outbox, const VoucherId& id, const Voucher::Effect& effect);
   static void explain(Refusal& refusal, const Voucher::State* state,
                       const Voucher::Command& command);
+  // Gives a summary its reservations back. See StateReader::complete.
+  static tl::expected<AnyState, StorageError> complete_state(const Journal& journal,
+                                                             ShardNumber shard,
+                                                             std::string_view stream,
+                                                             Version version,
+                                                             const AnyState& stored, Reach reach);
   static bool is_repeatable(const Voucher::Command& command) {
     return std::holds_alternative<Voucher::Settle>(command);
   }

@@ -1,4 +1,5 @@
-// Commands and reads of vouchers. Below cluster version 13 there are none.
+// Commands and reads of vouchers. Below cluster version 13 there are none. A state in an answer may
+// be a summary, without its reservations.
 #pragma once
 
 #include <string_view>

@@ -136,6 +136,11 @@ class GenericHost {
   // and who has read it there must not miss it here. So he waits for that word if the journal has
   // it; and only then, as the disk may hang.
   void answer_beside_append(RequestPtr get) {
+    if (runtime().options.recover_from_memory) {  // only the version matters, so nothing is decoded
+      const auto snapshot =
+          runtime().journal.read_snapshot(place_.shard, place_.key.stream, Reach::memory);
+      if (snapshot && *snapshot) return answer_not_before((*snapshot)->version, std::move(get));
+    }
     if (const auto stored = from_memory())
       return answer_not_before(stored->version, std::move(get));
     auto job = recovery_job<AnyAggregate>(runtime(), place_.shard, place_.key, get->deadline());

@@ -145,6 +145,8 @@ ResidentKind make_kind() {
   if constexpr (EventSourced<A>) {
     kind.born_elsewhere = Hosted<A>::born_elsewhere;
     kind.reader = state_reader<A>;
+    if constexpr (requires { &Hosted<A>::complete_state; })
+      kind.reader.complete = Hosted<A>::complete_state;
     kind.encode = encode_any<A>;
     kind.rows = [](std::string_view stream, const void* state) {
       const auto key = key_of<A>(stream);

@@ -32,7 +32,10 @@ bool audit_stream(ResidentKinds kinds, const Journal& journal, ShardNumber shard
   });
   if (const auto snapshot = journal.read_snapshot(shard, stream); snapshot && *snapshot) {
     if ((*snapshot)->version > version) return false;  // it has moved on
-    const auto kept = kind->reader.decode((*snapshot)->state);
+    auto kept = kind->reader.decode((*snapshot)->state);
+    if (kept && kind->reader.complete)
+      kept = kind->reader.complete(journal, shard, stream, version, kept, Reach::disk)
+                 .value_or(nullptr);
     is_wrong = is_wrong || (*snapshot)->version < version ||
                (kept && kind->encode(kept.get()) != kind->encode(state.get()));
   }

@@ -29,7 +29,11 @@ tl::expected<AnySeen, StorageError> stored_stream(const Journal& journal, ShardN
     if (!exists) return tl::unexpected(exists.error());
     if (!*exists) return AnySeen{};
   } else if (auto state = key.reader->decode((*snapshot)->state)) {
-    return AnySeen{(*snapshot)->version, std::move(state)};
+    const Version version = (*snapshot)->version;
+    if (!key.reader->complete) return AnySeen{version, std::move(state)};
+    auto whole = key.reader->complete(journal, shard, key.stream, version, state, reach);
+    if (!whole) return tl::unexpected(whole.error());
+    if (*whole) return AnySeen{version, *std::move(whole)};
   }
   return replay_stream(journal, shard, key, reach, std::numeric_limits<Version>::max());
 }

@@ -25,6 +25,13 @@ concept EventSourced = requires(const typename A::State* state, const typename A
 struct StateReader {
   AnyState (*decode)(std::string_view snapshot);
   AnyState (*evolve)(const void* before, const Record& record);
+  // For an aggregate whose snapshot leaves out what only its rules need: reads that from the events
+  // up to `version`. It gives null if they do not fit the snapshot. Only the reader of a
+  // ResidentKind has it, from Hosted<A>::complete_state, so lists and other typed reads see the
+  // snapshot as it is.
+  tl::expected<AnyState, StorageError> (*complete)(const Journal& journal, ShardNumber shard,
+                                                   std::string_view stream, Version version,
+                                                   const AnyState& stored, Reach reach) = nullptr;
 };
 template <class A>
 inline constexpr StateReader state_reader{Compiled<A>::decode, Compiled<A>::evolve};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/domain/permission.hpp"
+#include "base/invariant.hpp"
 
 namespace usher {
 namespace voucher_rules {
@@ -34,12 +35,13 @@ Voucher::Decision handle(const State& voucher, const Voucher::Edit& edit, TimeMs
       {Voucher::Defined{voucher.seller, voucher.text, edit.terms, voucher.created_at}});
 }
 
+bool has_reserved(const State& voucher, const OrderId& order) {
+  return std::ranges::count(voucher.reservations, order, &Reservation::order) > 0;
+}
+
 bool has_room_for(const State& voucher, const OrderId& order) {  // V1
-  const auto& open = voucher.reservations;
   const auto& limit = voucher.terms.uses_max;
-  return !limit || voucher.used + open.size() < *limit ||
-         std::ranges::count(open, order, &Reservation::order) > 0 ||
-         voucher.used + voucher.reserved() < *limit;
+  return !limit || voucher.used + voucher.reserved() < *limit || has_reserved(voucher, order);
 }
 
 Voucher::Decision handle(const State& voucher, const Voucher::Reserve& reserve, TimeMs) {
@@ -63,13 +65,16 @@ Voucher::Decision handle(const State& voucher, const Voucher::Postpone& later, T
 
 Voucher::Decision handle(const State& voucher, const Voucher::Remind&, TimeMs) {
   auto decided = recording({});
-  if (!voucher.reservations.empty()) decided->effects.emplace_back();
+  if (!voucher.reservations.empty()) decided->effects.push_back({voucher.reservations});
   return decided;
 }
 
 void drop(State& voucher, const OrderId& attempt) {
-  std::erase_if(voucher.reservations,
-                [&](const Reservation& each) { return each.attempt == attempt; });
+  const auto found = std::ranges::find(voucher.reservations, attempt, &Reservation::attempt);
+  if (found == voucher.reservations.end()) return;
+  const OrderId order = found->order;
+  voucher.reservations.erase(found);
+  if (voucher.repeats > 0 && has_reserved(voucher, order)) --voucher.repeats;
 }
 
 void fold(State& voucher, const Voucher::Defined& event) {
@@ -81,6 +86,7 @@ void fold(State& voucher, const Voucher::Defined& event) {
 
 void fold(State& voucher, const Voucher::Reserved& event) {
   drop(voucher, event.reservation.attempt);
+  if (has_reserved(voucher, event.reservation.order)) ++voucher.repeats;
   voucher.reservations.push_back(event.reservation);
 }
 
@@ -111,15 +117,14 @@ std::string_view Voucher::Terms::why_not_valid(TimeMs now) const {
   return now < valid_from.value_or(now) ? "This code is not valid yet" : "";
 }
 
-std::size_t Voucher::State::reserved() const {
-  std::vector<OrderId> orders;
-  orders.reserve(reservations.size());
-  for (const Reservation& each : reservations) orders.push_back(each.order);
-  std::sort(orders.begin(), orders.end());
-  return static_cast<std::size_t>(std::unique(orders.begin(), orders.end()) - orders.begin());
+std::size_t Voucher::State::reserved() const { return reservations.size() + omitted - repeats; }
+
+Voucher::State Voucher::State::summary() const {
+  return {seller, text, terms, created_at, used, {}, repeats, omitted + reservations.size()};
 }
 
 Voucher::Decision Voucher::decide(const State* state, const Command& command, TimeMs now) {
+  INVARIANT(!state || state->omitted == 0);
   if (state)
     return std::visit([&](const auto& each) { return voucher_rules::handle(*state, each, now); },
                       command);
@@ -130,6 +135,7 @@ Voucher::Decision Voucher::decide(const State* state, const Command& command, Ti
 
 Voucher::State Voucher::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
+  INVARIANT(next.omitted == 0);
   std::visit([&](const auto& each) { voucher_rules::fold(next, each); }, event);
   return next;
 }

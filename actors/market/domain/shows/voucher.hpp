@@ -19,10 +19,14 @@
 
 namespace usher {
 
+struct UsesToCheck;
+
 struct Voucher {
   using Key = VoucherId;
 
-  static constexpr std::size_t reserved_max = 2'000;  // because every commit stores them all
+  static constexpr std::size_t reserved_max = 2'000;  // because each event copies them in memory
+  // A state with more reservations is stored and sent as its summary.
+  static constexpr std::size_t listed_max = 8;
   // Longer than any append can stall, and than the clocks of two nodes can differ.
   static constexpr DurationMs check_margin_ms = 60'000;
 
@@ -111,22 +115,28 @@ struct Voucher {
     std::string text;
     Terms terms;
     TimeMs created_at = 0;
-    std::uint64_t used = 0;  // by paid orders, even if they were refunded later
-    std::vector<Reservation> reservations;
+    std::uint64_t used = 0;                 // by paid orders, even if they were refunded later
+    std::vector<Reservation> reservations;  // in the order of their last events
+    std::uint64_t repeats = 0;              // the reservations beyond the first of each order
+    std::uint64_t omitted = 0;              // the reservations that a summary leaves out
     bool operator==(const State&) const = default;
 
     [[nodiscard]] std::size_t reserved() const;  // orders
+    // The state with only the number of its reservations. The rules below do not accept it.
+    [[nodiscard]] State summary() const;
   };
 
-  struct CheckUses {
-    bool operator==(const CheckUses&) const = default;
-  };
-  using Effect = CheckUses;
+  using Effect = UsesToCheck;
   using Decision = Decided<Event, Effect>;
 
   static Decision decide(const State* state, const Command& command, TimeMs now);
   static State evolve(const State* state, const Event& event);
   static std::vector<Reminder> reminders(const State& state);
+};
+
+struct UsesToCheck {
+  std::vector<Voucher::Reservation> reservations;
+  bool operator==(const UsesToCheck&) const = default;
 };
 
 }  // namespace usher
