@@ -123,7 +123,6 @@ http::FrontOptions front_options(const Config& config) {
   options.framing.head_bytes_max = from.head_bytes_max;
   options.framing.headers_max = from.headers_max;
   options.framing.body_bytes_max = from.body_bytes_max;
-  options.framing.is_upload = http::is_show_upload;
   options.framing.upload_bytes_max = http::seat_file_bytes_max;
   options.limits.connections_max = from.connections_max;
   options.limits.connections_per_client_max = from.connections_per_client_max;

@@ -221,6 +221,9 @@ http::FrontOptions Shop::front_settings() {
                                        static_cast<double>(seen.duration_us) / us_per_second);
     if (logs) log_request(seen);
   };
+  settings.framing.is_upload = [this](std::string_view method, std::string_view target) {
+    return http::is_upload(*context_, method, target);
+  };
   settings.framing.may_upload = [this](const http::Headers& headers) {
     http::Request head;
     head.headers = headers;

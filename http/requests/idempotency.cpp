@@ -18,9 +18,9 @@ tl::expected<std::optional<std::string>, Complaint> key_of(const Request& reques
   const bool fits = !value->empty() && value->size() <= length_max &&
                     std::all_of(value->begin(), value->end(), is_visible);
   if (!fits)
-    return tl::unexpected{Complaint{
-        code::invalid_idempotency_key,
-        "Idempotency-Key must be 1 to " + std::to_string(length_max) + " visible characters"}};
+    return tl::unexpected{
+        complaint_of(code::invalid_idempotency_key,
+                     phrase("Idempotency-Key must be 1 to {0} visible characters", length_max))};
   return std::string{*value};
 }
 

@@ -30,43 +30,43 @@ struct CodeForm {
   Voucher::Terms terms;
 };
 // In an edit, absent fields keep their values from `current`.
-[[nodiscard]] Validated<CodeForm> read_code_form(std::string_view json,
+[[nodiscard]] Validated<CodeForm> read_code_form(const JsonValue& body,
                                                  const Voucher::State* current,
                                                  const ValidationLimits& limits);
 // The field `code`, as a buyer has typed it. Empty if there is none.
-[[nodiscard]] Validated<std::string> read_typed_code(std::string_view json);
+[[nodiscard]] Validated<std::string> read_typed_code(const JsonValue& body);
 
-[[nodiscard]] Validated<Contact> read_contact(std::string_view json);
+[[nodiscard]] Validated<Contact> read_contact(const JsonValue& body);
 // The fields of a sale at the box office that an order does not have.
-[[nodiscard]] Validated<AtCounter> read_counter_sale(std::string_view json);
-[[nodiscard]] Validated<std::vector<WantedMove>> read_moves(std::string_view json);
+[[nodiscard]] Validated<AtCounter> read_counter_sale(const JsonValue& body);
+[[nodiscard]] Validated<std::vector<WantedMove>> read_moves(const JsonValue& body);
 
-[[nodiscard]] Validated<Invoicer::Details> read_invoice_details(std::string_view json,
+[[nodiscard]] Validated<Invoicer::Details> read_invoice_details(const JsonValue& body,
                                                                 Invoicer::Details current);
-[[nodiscard]] Validated<ShowMessage> read_message(std::string_view json);
+[[nodiscard]] Validated<ShowMessage> read_message(const JsonValue& body);
 
 struct OrderSearch {
   static constexpr std::size_t length_max = 300;  // an address or a ticket's code fits
   std::string text;
   std::optional<ShowId> show;
 };
-[[nodiscard]] Validated<OrderSearch> read_order_search(std::string_view json);
+[[nodiscard]] Validated<OrderSearch> read_order_search(const JsonValue& body);
 
 // Like a contact, but the name and the e-mail address are required.
-[[nodiscard]] Validated<Contact> read_guest(std::string_view json);
+[[nodiscard]] Validated<Contact> read_guest(const JsonValue& body);
 // {email}
-[[nodiscard]] Validated<std::string> read_email(std::string_view json);
+[[nodiscard]] Validated<std::string> read_email(const JsonValue& body);
 
 struct GiftForm {
   std::vector<TicketId> tickets;
   std::string email;  // may be empty
 };
-[[nodiscard]] Validated<GiftForm> read_gift(std::string_view json);
+[[nodiscard]] Validated<GiftForm> read_gift(const JsonValue& body);
 
 inline constexpr std::size_t shop_text_length_max = 60, legal_text_length_max = 40'000;
 // {name?, colour?, email?, phone?}
-[[nodiscard]] Validated<ShopIdentity::Details> read_shop_details(std::string_view json);
+[[nodiscard]] Validated<ShopIdentity::Details> read_shop_details(const JsonValue& body);
 // {text}, which may be empty
-[[nodiscard]] Validated<std::string> read_legal_text(std::string_view json);
+[[nodiscard]] Validated<std::string> read_legal_text(const JsonValue& body);
 
 }  // namespace usher::http

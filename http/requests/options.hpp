@@ -44,7 +44,7 @@ struct RouteOptions {
   DurationMs ask_deadline_ms = 5'000;   // past it a command is not executed
   DurationMs payment_wait_ms = 20'000;  // for the gateway's outcome, then 503
   DurationMs order_lifetime_ms = 15 * 60'000;
-  BodyRules body{.names = body_names};
+  BodyRules body;
   bool error_codes = true;  // errors have a `code` beside their message
   std::size_t idempotency_key_length_max = 255;
   // Sign-ups and edits take an Idempotency-Key, too; false: there it means nothing.

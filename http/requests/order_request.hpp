@@ -8,14 +8,14 @@
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "http/front/errors.hpp"
+#include "http/front/json_value.hpp"
 
 namespace usher::http {
 
-// The body must have passed parse_body.
 // {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}
-[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(std::string_view body);
+[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body);
 // {category?, quantity?}
-[[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(std::string_view body);
+[[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body);
 // What makes two requests under one idempotency key the same.
 [[nodiscard]] std::vector<std::string> order_fingerprint(const OrderRequest& wanted);
 

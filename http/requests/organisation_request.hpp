@@ -11,10 +11,8 @@ namespace usher::http {
 
 inline constexpr std::size_t organisation_name_length_max = 200;  // characters; also a key's label
 
-[[nodiscard]] tl::expected<JsonBody, BodyError> organisation_body(const Request& request,
-                                                                  BodyRules rules);
 // One line of text, trimmed and in normal form.
-[[nodiscard]] Validated<std::string> read_name(const JsonBody& body, const std::string& field);
-[[nodiscard]] Validated<MemberRole> read_role(const JsonBody& body);
+[[nodiscard]] Validated<std::string> read_name(const JsonValue& body, const std::string& field);
+[[nodiscard]] Validated<MemberRole> read_role(const JsonValue& body);
 
 }  // namespace usher::http

@@ -4,6 +4,7 @@
 
 #include "actors/market/mail/mime.hpp"
 #include "base/text.hpp"
+#include "http/front/errors.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 
@@ -22,9 +23,9 @@ std::string without_addresses(std::string text) {
 
 tl::expected<std::string, Complaint> read_reason(const std::string& given) {
   if (given.size() > reason_bytes_max || !is_utf8(given) || without_blanks(given).empty())
-    return tl::unexpected{Complaint{
-        code::reason_required,
-        "Give a reason of at most " + std::to_string(reason_bytes_max) + " bytes", "reason"}};
+    return tl::unexpected{
+        complaint_of(code::reason_required,
+                     phrase("Give a reason of at most {0} bytes", reason_bytes_max), "reason")};
   return without_addresses(single_line(without_blanks(given), reason_bytes_max));
 }
 

@@ -7,6 +7,7 @@
 
 #include "actors/market/domain/events/subject.hpp"
 #include "base/hex.hpp"
+#include "http/front/fields.hpp"
 #include "http/front/public_event.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/subscription_codes.hpp"
@@ -21,9 +22,9 @@ constexpr DurationMs one_day = 86'400'000;
 constexpr DurationMs expires_in_ms = 90 * one_day;
 constexpr DurationMs expires_in_ms_max = 3'650 * one_day;
 
-Complaint complain(std::string message, std::string_view field,
+Complaint complain(Phrase message, std::string_view field,
                    ErrorCode code = code::invalid_subscription) {
-  return {code, std::move(message), std::string{field}};
+  return complaint_of(code, std::move(message), std::string{field});
 }
 
 std::optional<Complaint> fault_of_subjects(const std::optional<std::vector<std::string>>& subjects,
@@ -32,9 +33,11 @@ std::optional<Complaint> fault_of_subjects(const std::optional<std::vector<std::
                         std::all_of(subjects->begin(), subjects->end(),
                                     [](const std::string& each) { return is_pattern(each); });
   if (is_right) return std::nullopt;
-  return complain("Subjects must be 1 to " + std::to_string(subjects_max) +
-                      " subjects, such as \"ticket:created\", \"ticket:*\" or \"*\"",
-                  "subjects", code);
+  return complain(
+      phrase(
+          "Subjects must be 1 to {0} subjects, such as \"ticket:created\", \"ticket:*\" or \"*\"",
+          subjects_max),
+      "subjects", code);
 }
 
 // Collects what is wrong, and goes on.
@@ -47,47 +50,45 @@ T value_or_complaint(Validated<T> read, Complaints& complaints) {
 
 // Of a text field; empty when it is missing, nullopt when it is anything but a text with something
 // in it: an empty one is the variable of a script that is not set, and no wish for the default.
-std::optional<std::string> text_of(const nlohmann::json& body, const char* name) {
+std::optional<std::string> text_of(const JsonValue& body, const char* name) {
   const auto found = body.find(name);
-  if (found == body.end() || found->is_null()) return "";
-  if (!found->is_string() || *found == "") return std::nullopt;
-  return found->get<std::string>();
+  if (!found || found->is_null()) return "";
+  if (!found->is_string() || found->text.empty()) return std::nullopt;
+  return std::string{found->text};
 }
 // Of a field that is a list of texts.
-std::optional<std::vector<std::string>> texts_of(const nlohmann::json& body, const char* name) {
+std::optional<std::vector<std::string>> texts_of(const JsonValue& body, const char* name) {
   const auto found = body.find(name);
-  if (found == body.end() || !found->is_array()) return std::nullopt;
+  if (!found || !found->is_array()) return std::nullopt;
   std::vector<std::string> texts;
-  for (const auto& each : *found) {
+  for (const auto& each : found->children()) {
     if (!each.is_string()) return std::nullopt;
-    texts.push_back(each.get<std::string>());
+    texts.emplace_back(each.text);
   }
   return texts;
 }
 
 }  // namespace
 
-tl::expected<nlohmann::json, BodyError> parse_object(const Request& request,
-                                                     const BodyRules& rules) {
-  if (const auto checked = parse_body(request, rules); !checked)
-    return tl::unexpected{checked.error()};
-  if (request.body.empty()) return nlohmann::json::object();
-  auto body = nlohmann::json::parse(request.body, nullptr, /*allow_exceptions=*/false);
+tl::expected<JsonValue, BodyError> as_object(const JsonValue& body) {
   if (body.is_object()) return body;
   // As {} it would mean something else than was asked for: a replay from the start.
   return tl::unexpected{BodyError{
-      400, {code::malformed_json, "The body must be a JSON object whose numbers fit in 64 bits"}}};
+      400, complaint_of(code::malformed_json,
+                        phrase("The body must be a JSON object whose numbers fit in 64 bits"))}};
 }
 
-std::optional<Complaint> fault_of_fields(const nlohmann::json& body,
+std::optional<Complaint> fault_of_fields(const JsonValue& body,
                                          const std::vector<std::string_view>& known,
                                          ErrorCode code) {
   std::string names;
   for (const auto name : known) names.append(names.empty() ? "" : ", ").append(name);
-  for (const auto& [field, value] : body.items())
-    if (std::find(known.begin(), known.end(), field) == known.end())
-      return complain("Unknown field " + field + "; allowed: " + names, field, code);
-  return std::nullopt;
+  std::optional<std::string_view> first;  // in alphabetical order
+  for (const JsonValue& field : body.children())
+    if (std::ranges::count(known, field.key) == 0)
+      first = std::min(first.value_or(field.key), field.key);
+  if (!first) return std::nullopt;
+  return complain(phrase("Unknown field {0}; allowed: {1}", *first, names), *first, code);
 }
 
 bool is_name(std::string_view text) {
@@ -97,25 +98,22 @@ bool is_name(std::string_view text) {
          });
 }
 
-Validated<std::int64_t> read_number(const nlohmann::json& body, std::string_view name,
-                                    std::int64_t min, std::int64_t max, std::int64_t fallback) {
-  const auto field = body.find(std::string{name});
-  if (field == body.end() || field->is_null()) return fallback;
+Validated<std::int64_t> read_number(const JsonValue& body, std::string_view name, std::int64_t min,
+                                    std::int64_t max, std::int64_t fallback) {
+  const auto field = body.find(name);
+  if (!field || field->is_null()) return fallback;
   // 5000.0 and 5e3 are whole numbers, too, and what some languages write. A double holds exactly
   // every one up to `max`.
-  if (field->is_number()) {
-    const auto number = field->get<double>();
-    if (number == std::trunc(number) && number >= static_cast<double>(min) &&
-        number <= static_cast<double>(max))
-      return static_cast<std::int64_t>(number);
-  }
-  std::string title{name};
-  title[0] = static_cast<char>(title[0] - 'a' + 'A');
-  return tl::unexpected{Complaints{complain(
-      title + " must be between " + std::to_string(min) + " and " + std::to_string(max), name)}};
+  const auto number = field->as_double();
+  if (number && *number == std::trunc(*number) && *number >= static_cast<double>(min) &&
+      *number <= static_cast<double>(max))
+    return static_cast<std::int64_t>(*number);
+  return tl::unexpected{
+      Complaints{must_be_between(code::invalid_subscription, name, static_cast<std::uint64_t>(min),
+                                 static_cast<std::uint64_t>(max), {})}};
 }
 
-Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now) {
+Validated<ServiceToken::Grant> read_grant(const JsonValue& body, TimeMs now) {
   Complaints complaints;
   if (auto fault = fault_of_fields(body, {"service", "subjects", "scopes", "expiresInMs"},
                                    code::invalid_grant))
@@ -123,8 +121,8 @@ Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now
   ServiceToken::Grant grant;
   grant.service = text_of(body, "service").value_or("");
   if (!is_name(grant.service))
-    complaints.push_back(
-        complain("Service must be 1 to 64 of a-z, 0-9 and -", "service", code::invalid_grant));
+    complaints.push_back(complain(phrase("Service must be 1 to 64 of a-z, 0-9 and -"), "service",
+                                  code::invalid_grant));
   grant.subjects = {"*"};
   if (body.contains("subjects")) {
     const auto subjects = texts_of(body, "subjects");
@@ -143,8 +141,9 @@ Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now
     for (const auto& [scope, known] : scope_names)
       if (known == name && !is_there(scope)) grant.scopes.push_back(scope);
   if (!names || names->empty() || grant.scopes.size() != names->size())
-    complaints.push_back(complain("Scopes must be a list of: subscriptions, events, cluster",
-                                  "scopes", code::invalid_grant));
+    complaints.push_back(
+        complain(phrase("Scopes must be a list of: subscriptions, events, cluster"), "scopes",
+                 code::invalid_grant));
   auto expires = read_number(body, "expiresInMs", second, expires_in_ms_max, expires_in_ms);
   if (!expires) expires.error().front().code = code::invalid_grant;
   grant.expires_at = now + value_or_complaint(std::move(expires), complaints);
@@ -152,7 +151,7 @@ Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now
   return grant;
 }
 
-Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
+Validated<Subscription::Definition> read_definition(const JsonValue& body,
                                                     const SubscriptionLimits& limits,
                                                     const WebhookOptions& webhooks,
                                                     const std::vector<std::string>& granted) {
@@ -165,7 +164,8 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
     definition.subjects = *subjects;
     for (const auto& subject : *subjects)
       if (!covers(granted, subject))
-        complaints.push_back(complain("The token does not grant access to " + subject, "subjects"));
+        complaints.push_back(
+            complain(phrase("The token does not grant access to {0}", subject), "subjects"));
   }
   const auto number = [&](std::string_view name, std::int64_t min, std::int64_t max,
                           std::int64_t fallback) {
@@ -173,9 +173,9 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
   };
   definition.url = text_of(body, "url").value_or("?");
   const bool is_webhook = !definition.url.empty();
-  if (const auto fault = is_webhook ? fault_of_webhook(definition.url, webhooks) : std::string{};
+  if (const auto fault = is_webhook ? fault_of_webhook(definition.url, webhooks) : Phrase{};
       !fault.empty())
-    complaints.push_back(complain("Url " + fault, "url"));
+    complaints.push_back(complain(phrase("Url {0}", fault), "url"));
   // A webhook's attempts have their own end: it is for when the node dies in the middle of one.
   const DurationMs webhook_wait_ms = 6 * webhooks.timeout_ms;
   definition.ack_wait_ms = number("ackWaitMs", std::min(second, limits.ack_wait_ms),
@@ -190,13 +190,13 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
       static_cast<std::int64_t>(is_webhook ? webhook_deliveries_max : limits.deliveries_max)));
   const auto behind = text_of(body, "behindLetters").value_or("?");
   if (!behind.empty() && behind != "pass" && behind != "wait")
-    complaints.push_back(complain("BehindLetters must be pass or wait", "behindLetters"));
+    complaints.push_back(complain(phrase("BehindLetters must be pass or wait"), "behindLetters"));
   definition.waits_behind_letters = behind == "wait";
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return definition;
 }
 
-Validated<BeginAt> read_start(const nlohmann::json& body) {
+Validated<BeginAt> read_start(const JsonValue& body) {
   BeginAt begin;
   begin.from = text_of(body, "from").value_or("?");
   if (begin.from.empty()) begin.from = "start";
@@ -209,15 +209,15 @@ Validated<BeginAt> read_start(const nlohmann::json& body) {
   // A bare number proves nothing, and another node counts otherwise. But 0 is the beginning
   // everywhere, and what a poll of an empty feed says.
   if (!cursor || (!cursor->mark && cursor->seq > 0))
-    return tl::unexpected{Complaints{
-        complain("From must be start, now, or the id of an event of GET /api/events", "from")}};
+    return tl::unexpected{Complaints{complain(
+        phrase("From must be start, now, or the id of an event of GET /api/events"), "from")}};
   begin.after = cursor->seq / 2;
   begin.is_second = cursor->seq % 2 == 1;
   begin.mark = cursor->mark;
   return begin;
 }
 
-Validated<Delivery::Next> read_next(const nlohmann::json& body, const SubscriptionLimits& limits) {
+Validated<Delivery::Next> read_next(const JsonValue& body, const SubscriptionLimits& limits) {
   Complaints complaints;
   Delivery::Next next;
   next.limit = static_cast<std::size_t>(value_or_complaint(
@@ -229,7 +229,7 @@ Validated<Delivery::Next> read_next(const nlohmann::json& body, const Subscripti
   return next;
 }
 
-Validated<std::vector<LeaseId>> read_leases(const nlohmann::json& body,
+Validated<std::vector<LeaseId>> read_leases(const JsonValue& body,
                                             const SubscriptionLimits& limits) {
   const auto texts = texts_of(body, "leases");
   std::vector<LeaseId> leases;
@@ -238,13 +238,12 @@ Validated<std::vector<LeaseId>> read_leases(const nlohmann::json& body,
   if (texts && !texts->empty() && texts->size() <= limits.events_max &&
       leases.size() == texts->size())
     return leases;
-  return tl::unexpected{
-      Complaints{complain("Leases must be 1 to " + std::to_string(limits.events_max) +
-                              " lease IDs from delivered events",
-                          "leases")}};
+  return tl::unexpected{Complaints{
+      complain(phrase("Leases must be 1 to {0} lease IDs from delivered events", limits.events_max),
+               "leases")}};
 }
 
-Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t shards) {
+Validated<std::string> read_event_id(const JsonValue& body, std::size_t shards) {
   auto text = text_of(body, "event").value_or("");
   std::pair<std::uint64_t, Place> id;
   const char* const begin = text.data();
@@ -262,8 +261,8 @@ Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t sha
         (text == name || is_mark(std::string_view{text}.substr(name.size()))))
       return text;
   }
-  return tl::unexpected{Complaints{
-      complain("Event must be an event ID, such as " + place_name(shards, 12, 345), "event")}};
+  return tl::unexpected{Complaints{complain(
+      phrase("Event must be an event ID, such as {0}", place_name(shards, 12, 345)), "event")}};
 }
 
 }  // namespace usher::http

@@ -6,7 +6,6 @@
 #include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
-#include "http/front/fields.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 
@@ -27,16 +26,15 @@ bool cannot_fit(std::string_view text, std::size_t characters_max) {
 }
 
 // Text of a field for which numbers are taken as text and everything else is wrong.
-std::string text_or_number(const JsonBody& body, std::string_view name) {
-  const auto* field = body.find(name);
-  const bool fits =
-      field && (field->kind == JsonField::Kind::string || field->kind == JsonField::Kind::number);
-  return fits ? field->as_text().value_or("") : "";
+std::string text_or_number(const JsonValue& body, std::string_view name) {
+  return body.text_of(name).empty() ? "" : body.as_text(name).value_or("");
 }
 
-Complaint bad_email() { return {code::invalid_email, "Email must be valid", "email"}; }
+Complaint bad_email() {
+  return complaint_of(code::invalid_email, phrase("Email must be valid"), "email");
+}
 
-std::string checked_email(const JsonBody& body, Complaints& complaints) {
+std::string checked_email(const JsonValue& body, Complaints& complaints) {
   auto email = text_or_number(body, "email");
   if (!is_email(email)) complaints.push_back(bad_email());
   return email;
@@ -46,7 +44,7 @@ std::string_view domain_of(std::string_view email) {
   return email.substr(std::min(email.rfind('@'), email.size() - 1) + 1);
 }
 
-std::string trimmed_password(const JsonBody& body) {
+std::string trimmed_password(const JsonValue& body) {
   return std::string{without_blanks(text_or_number(body, "password"))};
 }
 
@@ -69,94 +67,99 @@ Validated<Credentials> credentials(std::string email, std::string password, Comp
                      normal_form(password), std::move(password)};
 }
 
-std::string what_is_wrong(const FoundFault& found) {
+Phrase what_is_wrong(const FoundFault& found) {
   switch (found.fault) {
     case TextFault::control:
-      return "Title must not contain control characters (" + code_point_name(found.character) + ")";
+      return phrase("Title must not contain control characters ({0})",
+                    code_point_name(found.character));
     case TextFault::direction_change:
-      return "Title must not contain characters that reorder text (" +
-             code_point_name(found.character) + ")";
+      return phrase("Title must not contain characters that reorder text ({0})",
+                    code_point_name(found.character));
     default:
-      return "Title must have something visible";
+      return phrase("Title must have something visible");
   }
 }
 
-std::string checked_title(const JsonBody& body, const ValidationLimits& limits,
+std::string checked_title(const JsonValue& body, const ValidationLimits& limits,
                           Complaints& complaints) {
-  auto title = body.text("title").value_or("");
+  auto title = body.as_text("title").value_or("");
   if (title.empty()) {
-    complaints.push_back({code::title_required, "Title is required", "title"});
+    complaints.push_back(complaint_of(code::title_required, phrase("Title is required"), "title"));
     return title;
   }
   if (limits.any_title || cannot_fit(title, limits.title_length_max)) return title;
   title = normal_form(title);
   if (const auto found = fault_of_line(title))
-    complaints.push_back({code::invalid_title, what_is_wrong(*found), "title"});
+    complaints.push_back(complaint_of(code::invalid_title, what_is_wrong(*found), "title"));
   return title;
 }
 
 // Explains an amount in a local notation, such as "19,99", "1 000" or "$5". Returns nullopt for
 // the inputs whose message the contract fixes: words, hexadecimal and surrounding blanks.
-std::optional<std::string> price_notation_error(std::string_view text, const Currency& currency) {
+std::optional<Phrase> price_notation_error(std::string_view text, const Currency& currency) {
   const auto price = parse_money(trimmed(text), currency);
   if (price || price.error() != MoneyError::not_a_number || text.starts_with("0x") ||
       (is_ascii(text) && std::none_of(text.begin(), text.end(), is_digit)))
     return std::nullopt;
   const std::string example = currency.decimals == 0 ? "1234" : "1234.50";
   if (text.find(',') == std::string_view::npos)
-    return "Price must be a plain number such as " + example +
-           ": digits 0-9 without a currency sign, spaces or thousands separators";
-  return std::string{"Price must not contain a comma: use "} +
-         (currency.decimals == 0 ? "" : "a decimal point and ") +
-         "no thousands separators, as in " + example;
+    return phrase(
+        "Price must be a plain number such as {0}: digits 0-9 without a currency sign, spaces or "
+        "thousands separators",
+        example);
+  if (currency.decimals == 0)
+    return phrase("Price must not contain a comma: use no thousands separators, as in {0}",
+                  example);
+  return phrase(
+      "Price must not contain a comma: use a decimal point and no thousands separators, as in {0}",
+      example);
 }
 
 // nullopt and a complaint when it is no price. Numbers are read from the text they were sent as.
-std::optional<Money> checked_price(const JsonBody& body, const ValidationLimits& limits,
+std::optional<Money> checked_price(const JsonValue& body, const ValidationLimits& limits,
                                    OfferRule rule, Complaints& complaints) {
-  const auto complain = [&](ErrorCode code, std::string message) {
-    complaints.push_back({code, std::move(message), "price"});
+  const auto complain = [&](ErrorCode code, Phrase message) {
+    complaints.push_back(complaint_of(code, std::move(message), "price"));
     return std::nullopt;
   };
-  const auto* field = body.find("price");
-  const bool fits =
-      field && (field->kind == JsonField::Kind::string || field->kind == JsonField::Kind::number);
+  const auto field = body.find("price");
+  const bool fits = field && (field->is_string() || field->is_number());
   const auto price = parse_money(fits ? field->text : "", limits.currency);
   const auto in_words = [&](std::int64_t minor) {
-    return price_text(Money{minor}, limits.currency);
+    return price_phrase(Money{minor}, limits.currency);
   };
   const bool too_large =
       price ? price->minor > limits.price_minor_max
             : price.error() == MoneyError::out_of_range && field->text.front() != '-';
   if (too_large)
     return complain(code::price_too_high,
-                    "Price must be at most " + in_words(limits.price_minor_max));
+                    phrase("Price must be at most {0}", in_words(limits.price_minor_max)));
   if (!price && price.error() == MoneyError::too_many_decimals && field->text.front() != '-')
-    return complain(code::invalid_price,
-                    limits.currency.decimals == 0
-                        ? "Price must be a whole number"
-                        : "Price must have at most " +
-                              std::string{limits.currency.decimals == 2 ? "two" : "three"} +
-                              " decimals");
+    return complain(code::invalid_price, limits.currency.decimals == 0
+                                             ? phrase("Price must be a whole number")
+                                         : limits.currency.decimals == 2
+                                             ? phrase("Price must have at most two decimals")
+                                             : phrase("Price must have at most three decimals"));
   if (!price && fits && limits.explains_price_notation)
     if (auto error = price_notation_error(field->text, limits.currency))
       return complain(code::invalid_price, *std::move(error));
   if (!price || price->minor <= 0)
-    return complain(code::invalid_price, rule == OfferRule::create
-                                             ? "Price must be greater than 0"
-                                             : "Price must be provided and must be greater than 0");
+    return complain(code::invalid_price,
+                    rule == OfferRule::create
+                        ? phrase("Price must be greater than 0")
+                        : phrase("Price must be provided and must be greater than 0"));
   if (price->minor < limits.price_minor_min)
     return complain(code::price_too_low,
-                    "Price must be at least " + in_words(limits.price_minor_min));
+                    phrase("Price must be at least {0}", in_words(limits.price_minor_min)));
   if (price->minor % limits.price_minor_step != 0)
     return complain(code::invalid_price,
-                    "Price must be a multiple of " + in_words(limits.price_minor_step));
+                    phrase("Price must be a multiple of {0}", in_words(limits.price_minor_step)));
   return *price;
 }
 
 }  // namespace
 
-Validated<Credentials> validate_sign_up(const JsonBody& body, const ValidationLimits& limits) {
+Validated<Credentials> validate_sign_up(const JsonValue& body, const ValidationLimits& limits) {
   Complaints complaints;
   auto email = checked_email(body, complaints);
   // Whoever has such an address can sign in. But a new one would look like another's.
@@ -170,73 +173,79 @@ Validated<Credentials> validate_sign_up(const JsonBody& body, const ValidationLi
                           ? password.size()
                           : count_code_points(normal_form(password));
   if (length < limits.password_length_min || length > limits.password_length_max)
-    complaints.push_back(must_be_between(code::invalid_password, "password",
-                                         limits.password_length_min, limits.password_length_max,
-                                         "characters"));
+    complaints.push_back(
+        complaint_of(code::invalid_password,
+                     phrase("Password must be between {0} and {1} characters",
+                            limits.password_length_min, limits.password_length_max),
+                     "password"));
   return credentials(std::move(email), std::move(password), std::move(complaints));
 }
 
-Validated<Credentials> validate_sign_in(const JsonBody& body) {
+Validated<Credentials> validate_sign_in(const JsonValue& body) {
   Complaints complaints;
   auto email = checked_email(body, complaints);
   auto password = trimmed_password(body);
   if (password.empty())
-    complaints.push_back({code::password_required, "You must supply a password", "password"});
+    complaints.push_back(
+        complaint_of(code::password_required, phrase("You must supply a password"), "password"));
   if (complaints.empty() && cannot_fit(password, any_password_length_max))
-    complaints.push_back({code::invalid_credentials, "Invalid credentials"});
+    complaints.push_back(complaint_of(code::invalid_credentials, phrase("Invalid credentials")));
   return credentials(std::move(email), std::move(password), std::move(complaints));
 }
 
-Validated<Offer> validate_offer(const JsonBody& body, const ValidationLimits& limits,
+Validated<Offer> validate_offer(const JsonValue& body, const ValidationLimits& limits,
                                 OfferRule rule) {
   Complaints complaints;
   auto title = checked_title(body, limits, complaints);
   if (count_code_points(title) > limits.title_length_max)
-    complaints.push_back(
-        {code::title_too_long,
-         "Title must be at most " + std::to_string(limits.title_length_max) + " characters",
-         "title"});
+    complaints.push_back(complaint_of(
+        code::title_too_long,
+        phrase("Title must be at most {0} characters", limits.title_length_max), "title"));
   const auto price = checked_price(body, limits, rule, complaints);
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return Offer{std::move(title), *price};
 }
 
-Validated<Money> validate_price(const JsonBody& body, const ValidationLimits& limits) {
+Validated<Money> validate_price(const JsonValue& body, const ValidationLimits& limits) {
   Complaints complaints;
   const auto price = checked_price(body, limits, OfferRule::create, complaints);
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return *price;
 }
 
-Validated<TicketId> validate_order(const JsonBody& body) {
+Validated<TicketId> validate_order(const JsonValue& body) {
   const auto id = TicketId::parse(text_or_number(body, "ticketId"));
   if (!id)
-    return tl::unexpected{
-        Complaints{{code::ticket_id_required, "TicketId must be provided", "ticketId"}}};
+    return tl::unexpected{Complaints{
+        complaint_of(code::ticket_id_required, phrase("TicketId must be provided"), "ticketId")}};
   return *id;
 }
 
-Validated<PaymentRequest> validate_payment(const JsonBody& body, const ValidationLimits& limits) {
+Validated<PaymentRequest> validate_payment(const JsonValue& body, const ValidationLimits& limits) {
   Complaints complaints;
   auto token = text_or_number(body, "token");
   // Clients that send a token may send other fields, which have always been ignored.
   if (token.empty() && body.find("paymentMethod")) {
     token = text_or_number(body, "paymentMethod");
     if (!token.starts_with("pm_"))
-      complaints.push_back({code::token_required,
-                            "PaymentMethod must be an id that starts with pm_", "paymentMethod"});
+      complaints.push_back(complaint_of(code::token_required,
+                                        phrase("PaymentMethod must be an id that starts with pm_"),
+                                        "paymentMethod"));
   } else if (token.empty()) {
-    complaints.push_back({code::token_required, "Token must be provided", "token"});
+    complaints.push_back(
+        complaint_of(code::token_required, phrase("Token must be provided"), "token"));
   }
   // What an order is told of its payment is kept for ever.
   if (is_card_number(token))
     complaints.push_back(
-        {code::token_required, "Token must be the payment service's, not a card number", "token"});
+        complaint_of(code::token_required,
+                     phrase("Token must be the payment service's, not a card number"), "token"));
   if (token.size() > limits.card_token_bytes_max)
-    complaints.push_back({code::token_too_long, "Token is too long", "token"});
+    complaints.push_back(complaint_of(code::token_too_long, phrase("Token is too long"), "token"));
   const auto order = OrderId::parse(text_or_number(body, "orderId"));
   if (!order)
-    complaints.push_back({code::order_id_required, "OrderId must be provided", "orderId"});
+    complaints.push_back(
+        complaint_of(code::order_id_required, phrase("OrderId must be provided"), "orderId"));
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return PaymentRequest{std::move(token), *order};
 }

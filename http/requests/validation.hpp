@@ -2,7 +2,6 @@
 // rule, in the order of docs/reference/api.md.
 #pragma once
 
-#include <array>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -14,12 +13,6 @@
 #include "http/front/json_body.hpp"
 
 namespace usher::http {
-
-// Every field that a route reads from a body.
-inline constexpr std::array<std::string_view, 19> body_names = {
-    "email",   "password",  "title", "price",          "ticketId",    "token",     "orderId",
-    "verdict", "charge",    "note",  "paymentMethod",  "challenge",   "returnUrl", "country",
-    "showId",  "ticketIds", "items", "despiteDispute", "termsVersion"};
 
 struct ValidationLimits {
   std::size_t password_length_min = 4;   // characters
@@ -47,26 +40,27 @@ struct Credentials {
   // As typed: what was hashed before passwords were put in normal form. Mostly the same.
   std::string former_password;
 };
-[[nodiscard]] Validated<Credentials> validate_sign_up(const JsonBody& body,
+[[nodiscard]] Validated<Credentials> validate_sign_up(const JsonValue& body,
                                                       const ValidationLimits& limits);
-[[nodiscard]] Validated<Credentials> validate_sign_in(const JsonBody& body);
+[[nodiscard]] Validated<Credentials> validate_sign_in(const JsonValue& body);
 
 struct Offer {
   std::string title;
   Money price;
 };
 enum class OfferRule { create, update };  // they differ in a text
-[[nodiscard]] Validated<Offer> validate_offer(const JsonBody& body, const ValidationLimits& limits,
+[[nodiscard]] Validated<Offer> validate_offer(const JsonValue& body, const ValidationLimits& limits,
                                               OfferRule rule);
-[[nodiscard]] Validated<Money> validate_price(const JsonBody& body, const ValidationLimits& limits);
+[[nodiscard]] Validated<Money> validate_price(const JsonValue& body,
+                                              const ValidationLimits& limits);
 
-[[nodiscard]] Validated<TicketId> validate_order(const JsonBody& body);
+[[nodiscard]] Validated<TicketId> validate_order(const JsonValue& body);
 
 struct PaymentRequest {
   std::string token;  // or a payment method
   OrderId order;
 };
-[[nodiscard]] Validated<PaymentRequest> validate_payment(const JsonBody& body,
+[[nodiscard]] Validated<PaymentRequest> validate_payment(const JsonValue& body,
                                                          const ValidationLimits& limits);
 
 // Neither trimmed nor changed before: blanks around it are wrong. International addresses are

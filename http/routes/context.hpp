@@ -1,5 +1,5 @@
-// What every route shares, and how a route is added: a free coroutine `Reply f(Context&,
-// const Request&)`. Parse, ask, answer; what is the same for all is done around it (routes.cpp).
+// What every route shares, and how a route (route.hpp) is added. What is the same for all routes is
+// done around them (routes.cpp).
 #pragma once
 
 #include <atomic>
@@ -21,7 +21,7 @@
 #include "http/requests/options.hpp"
 #include "http/requests/session_versions.hpp"
 #include "http/requests/token_cache.hpp"
-#include "http/routes/reply.hpp"
+#include "http/routes/route.hpp"
 #include "http/routes/routes.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/event_style.hpp"
@@ -71,6 +71,7 @@ struct Context {
   RateLimiter pictures{pictures_per_seller, options.rate_limit_clients_max};
   RateLimiter guest_orders{options.sign_ups, options.rate_limit_clients_max};
   PaymentCounters payment_counters;
+  Router uploads;  // the paths of Routes::upload(), without handlers
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.
   [[nodiscard]] std::optional<Session> claimed_session(const Request& request) const {
@@ -95,10 +96,6 @@ struct Context {
  private:
   mutable TokenCache tokens_;
 };
-
-// Context and request outlive the coroutine: the router's handlers own the one, the connection the
-// other.
-using Route = std::function<Reply(Context&, const Request&)>;
 
 // Whether the route compares If-Match with its aggregate's version. If not, a PUT or DELETE is
 // compared with the ETag of its GET, and any other condition is refused (repeats.hpp). Reads are
@@ -136,6 +133,12 @@ class Routes {
              Conditions conditions = Conditions::refused, Repeats repeats = {});
   Routes& on(std::string_view method, std::string_view pattern, Route route, Repeats repeats) {
     return on(method, pattern, std::move(route), Conditions::refused, std::move(repeats));
+  }
+  // A PUT whose body is a file, which may be larger than other bodies.
+  Routes& upload(std::string_view pattern, Route route, Repeats repeats,
+                 Conditions conditions = Conditions::refused) {
+    context_->uploads.on("PUT", pattern, {});
+    return on("PUT", pattern, std::move(route), conditions, std::move(repeats));
   }
 
  private:

@@ -10,8 +10,8 @@ namespace usher::http {
 Validated<char> read_separator(const Request& request) {
   const auto separator = request.query_param("separator").value_or("comma");
   if (separator == "comma" || separator == "semicolon") return separator == "comma" ? ',' : ';';
-  return tl::unexpected{
-      Complaints{{code::invalid_parameter, "Separator must be comma or semicolon"}}};
+  return tl::unexpected{Complaints{
+      complaint_of(code::invalid_parameter, phrase("Separator must be comma or semicolon"))}};
 }
 
 Response csv_download(std::string text, const std::string& name) {

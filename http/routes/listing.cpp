@@ -17,13 +17,13 @@
 namespace usher::http {
 namespace {
 
-constexpr const char* bad_cursor =
-    "After must be a cursor from a Link header of this very list, in this order";
-constexpr const char* gone_cursor = "The cursor is of another history: start over without it";
+Phrase bad_cursor() {
+  return phrase("After must be a cursor from a Link header of this very list, in this order");
+}
 
-tl::unexpected<Complaints> refuse(std::string message, std::string field,
-                                  ErrorCode code = code::invalid_parameter) {
-  return tl::unexpected{Complaints{{code, std::move(message), std::move(field)}}};
+tl::unexpected<Response> refuse(Phrase message, std::string field,
+                                ErrorCode code = code::invalid_parameter) {
+  return tl::unexpected{field_error(code, std::move(message), std::move(field))};
 }
 
 std::optional<TicketSort> sort_named(std::string_view name) {
@@ -93,9 +93,11 @@ Complaints unknown_parameters(const Request& request,
     const auto is_same = [&](const auto& other) { return other.first == each->first; };
     if (name.starts_with('_') || name.empty()) continue;
     if (std::find(known.begin(), known.end(), name) == known.end())
-      complaints.push_back({code::unknown_parameter, "There is no parameter " + name, name});
+      complaints.push_back(
+          complaint_of(code::unknown_parameter, phrase("There is no parameter {0}", name), name));
     else if (std::find_if(query.begin(), each, is_same) != each)
-      complaints.push_back({code::invalid_parameter, "There is more than one " + name, name});
+      complaints.push_back(
+          complaint_of(code::invalid_parameter, phrase("There is more than one {0}", name), name));
   }
   return complaints;
 }
@@ -111,21 +113,21 @@ bool is_bare_row_key(std::string_view cursor) {
          from_hex(cursor).has_value();
 }
 
-Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
-                               const ListScope& scope) {
+tl::expected<PageRequest, Response> page_in(const Request& request, const PageLimits& limits,
+                                            const ListScope& scope) {
   PageRequest page;
   page.client = client_key(request.client);
   const auto after = request.query_param("after");
   const bool is_paged = after || request.query_param("limit");
   const auto rows = read_number(request, "limit", 1, limits.rows_max,
                                 is_paged ? limits.rows_default : limits.unpaged_rows_max);
-  if (!rows) return tl::unexpected{rows.error()};
+  if (!rows) return tl::unexpected{problem(rows.error())};
   page.limit = static_cast<std::size_t>(*rows);
   if (!after) return page;
   const bool fits = !after->empty() && after->size() <= limits.cursor_bytes_max &&
                     std::all_of(after->begin(), after->end(), is_visible);
   if (fits && is_bare_row_key(*after)) {
-    if (scope.history != 0) return refuse(gone_cursor, "after", code::history_gone);
+    if (scope.history != 0) return tl::unexpected{history_gone()};
     page.after = std::string{*after};
     return page;
   }
@@ -133,8 +135,8 @@ Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
   const std::string cursor = cursor_in(scope, place);
   if (!fits || !after->starts_with(cursor.substr(0, cursor.find_first_of("-."))))
-    return refuse(bad_cursor, "after", code::invalid_cursor);
-  if (cursor != *after) return refuse(gone_cursor, "after", code::history_gone);
+    return refuse(bad_cursor(), "after", code::invalid_cursor);
+  if (cursor != *after) return tl::unexpected{history_gone()};
   page.after = std::string{place};
   return page;
 }
@@ -147,31 +149,30 @@ Complaints wrong_parameters(const Request& request, const PageLimits& limits,
 
 }  // namespace
 
-Validated<PageRequest> read_page(const Request& request, const PageLimits& limits,
-                                 const ListScope& scope) {
+tl::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
+                                              const ListScope& scope) {
   if (auto wrong = wrong_parameters(request, limits, {"limit", "after"}); !wrong.empty())
-    return tl::unexpected{std::move(wrong)};
+    return tl::unexpected{problem(std::move(wrong))};
   return page_in(request, limits, scope);
 }
 
-Validated<TicketSearch> read_search(const Request& request, const PageLimits& limits,
-                                    const ListScope& scope) {
+tl::expected<TicketSearch, Response> read_search(const Request& request, const PageLimits& limits,
+                                                 const ListScope& scope) {
   if (auto wrong =
           wrong_parameters(request, limits, {"limit", "after", "q", "sort", "consistency"});
       !wrong.empty())
-    return tl::unexpected{std::move(wrong)};
+    return tl::unexpected{problem(std::move(wrong))};
   TicketSearch search;
   auto page = page_in(request, limits, scope);
   if (!page) return tl::unexpected{page.error()};
   search.page = std::move(*page);
   const auto sort = sort_named(request.query_param("sort").value_or("created"));
-  if (!sort) return refuse("Sort must be one of created, -created, price, -price", "sort");
+  if (!sort) return refuse(phrase("Sort must be one of created, -created, price, -price"), "sort");
   search.sort = *sort;
   search.text = request.query_param("q").value_or("");
-  if (!is_utf8(search.text)) return refuse("Q must be UTF-8", "q");
+  if (!is_utf8(search.text)) return refuse(phrase("Q must be UTF-8"), "q");
   if (count_code_points(search.text) > limits.search_length_max)
-    return refuse("Q must be at most " + std::to_string(limits.search_length_max) + " characters",
-                  "q");
+    return refuse(phrase("Q must be at most {0} characters", limits.search_length_max), "q");
   return search;
 }
 
@@ -202,17 +203,11 @@ void add_next_link(Response& response, const Request& request, std::string_view 
   response.header("Link", next_link(path, query));
 }
 
-Response history_gone() { return error_response(410, code::history_gone, gone_cursor); }
-
-Response list_problem(Complaints complaints) {
-  if (complaints.front().code.text == code::history_gone.text) return history_gone();
-  return problem(std::move(complaints));
+Response history_gone() {
+  return error_response(410, code::history_gone,
+                        phrase("The cursor is of another history: start over without it"));
 }
 
-Response list_problem(const Refusal& refusal) {
-  if (std::holds_alternative<Rejection>(refusal.why))
-    return problem(Complaints{{code::invalid_cursor, bad_cursor, "after"}});
-  return problem(refusal);
-}
+Response unknown_cursor() { return field_error(code::invalid_cursor, bad_cursor(), "after"); }
 
 }  // namespace usher::http

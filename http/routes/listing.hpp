@@ -29,11 +29,13 @@ struct ListScope {
 [[nodiscard]] std::string cursor_in(const ListScope& scope, std::string_view place);
 
 // ?limit= and ?after=. With neither of them: as many rows as an unpaged list may have.
-[[nodiscard]] Validated<PageRequest> read_page(const Request& request, const PageLimits& limits,
-                                               const ListScope& scope);
+[[nodiscard]] tl::expected<PageRequest, Response> read_page(const Request& request,
+                                                            const PageLimits& limits,
+                                                            const ListScope& scope);
 // The same with ?q= and ?sort=.
-[[nodiscard]] Validated<TicketSearch> read_search(const Request& request, const PageLimits& limits,
-                                                  const ListScope& scope);
+[[nodiscard]] tl::expected<TicketSearch, Response> read_search(const Request& request,
+                                                               const PageLimits& limits,
+                                                               const ListScope& scope);
 
 // One complaint for each parameter of the query that is not among these, or stands there again:
 // what a client has asked for is never ignored. Names that begin with "_" are for caches on the
@@ -59,10 +61,7 @@ void add_next_link(Response& response, const Request& request, std::string_view 
                    const ListScope& scope, const std::optional<std::string>& next,
                    const PageLimits& limits);
 
-// A cursor of another history: 410. Anything else that is wrong: 400.
-[[nodiscard]] Response list_problem(Complaints complaints);
-[[nodiscard]] Response history_gone();
-// The market does not know the cursor: 400. Any other refusal is its own answer.
-[[nodiscard]] Response list_problem(const Refusal& refusal);
+[[nodiscard]] Response history_gone();    // 410: the cursor is of another history
+[[nodiscard]] Response unknown_cursor();  // 400
 
 }  // namespace usher::http

@@ -7,6 +7,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/auth.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
 #include "service/refusals.hpp"
@@ -48,8 +49,7 @@ Reply get_metrics(Context& context, const Request& request) {
 }
 
 // GET /api/admin/stats  ->  200 | 401
-Reply get_stats(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+Reply get_stats(Context& context, const Request&) {
   co_return private_json(200, context.metrics.as_json(figures(context), context.market.now()));
 }
 
@@ -60,8 +60,7 @@ struct NewestBackup {
 };
 
 // POST /api/admin/backup  ->  201 {"folder", "number", "shardEnds"} | 401 | 404 | 503
-Reply post_backup(std::shared_ptr<NewestBackup> newest, Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+Reply post_backup(std::shared_ptr<NewestBackup> newest, Context& context, const Request&) {
   if (!context.services.backup) co_return not_found();
   const auto made = co_await attempt(context.services.backup());
   if (!made) {
@@ -107,9 +106,9 @@ void add_operation_routes(Routes& routes) {
   routes.on("GET", "/healthz", get_health)
       .on("GET", "/readyz", get_readiness)
       .on("GET", "/metrics", get_metrics)
-      .on("GET", "/api/admin/stats", get_stats)
-      .on("POST", "/api/admin/backup", std::bind_front(post_backup, newest),
-          replayed_by(std::bind_front(replay_backup, newest)))
+      .on("GET", "/api/admin/stats", {get_stats, operator_only})
+      .on("POST", "/api/admin/backup", {std::bind_front(post_backup, newest), operator_only},
+          replayed_by({std::bind_front(replay_backup, newest), operator_only}))
       .on("GET", "/api/config", get_config);
 }
 

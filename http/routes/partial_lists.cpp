@@ -7,12 +7,11 @@
 #include "http/front/ascii.hpp"
 
 namespace usher::http {
-namespace {
 
 // Another request's partial read may mark this answer too, but then shards were down meanwhile.
-Reply serve_and_mark(const Route& list, Context& context, const Request& request) {
+Reply marked_if_partial(Context& context, const Request& request, Reply list) {
   const std::uint64_t before = context.services.partial_reads();
-  Response response = co_await response_of(list(context, request));
+  Response response = co_await response_of(std::move(list));
   if (response.status != 200) co_return response;
   response.header("Vary", "Prefer");
   if (context.services.partial_reads() == before || !prefers_partial(request)) co_return response;
@@ -23,8 +22,6 @@ Reply serve_and_mark(const Route& list, Context& context, const Request& request
   co_return response;
 }
 
-}  // namespace
-
 bool prefers_partial(const Request& request) {
   const auto header = request.headers.joined("Prefer");
   if (!header) return false;
@@ -34,13 +31,6 @@ bool prefers_partial(const Request& request) {
     rest.remove_prefix(std::min(end + 1, rest.size()));
   }
   return false;
-}
-
-Route marking_partial_answers(Route list) {
-  return [list = std::move(list)](Context& context, const Request& request) {
-    return context.services.partial_reads ? serve_and_mark(list, context, request)
-                                          : list(context, request);
-  };
 }
 
 bool is_partial(const Response& response) {

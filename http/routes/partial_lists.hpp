@@ -6,9 +6,18 @@
 
 namespace usher::http {
 
-// For PageRequest::may_be_partial, in a route that is wrapped by the function below.
 [[nodiscard]] bool prefers_partial(const Request& request);
-[[nodiscard]] Route marking_partial_answers(Route list);
+
+// An input (route.hpp) that gives PageRequest::may_be_partial, for a list that does not use Paged.
+struct PartialAllowed {
+  static constexpr bool may_be_partial = true;
+  tl::expected<bool, Response> operator()(const Context&, const Request& request) const {
+    return prefers_partial(request);
+  }
+};
+
+// A route does this by itself if one of its inputs allows a partial list.
+Reply marked_if_partial(Context& context, const Request& request, Reply list);
 [[nodiscard]] bool is_partial(const Response& response);
 
 }  // namespace usher::http

@@ -10,11 +10,15 @@ Language language_of(const Request& request) {
   return {};
 }
 
-void translate_errors(const Request& request, Response& response) {
-  if (!response.errors) return;
+std::string error_text(const Request& request, const Complaint& complaint) {
   const Language language{request.headers.find(language_header).value_or("")};
+  return language.error(complaint.code.text, complaint.phrase).value_or(complaint.message);
+}
+
+void translate_errors(const Request& request, Response& response) {
+  if (!response.errors || !request.headers.find(language_header)) return;
   for (Complaint& complaint : response.errors->complaints)
-    complaint.message = language.error(complaint.code.text, complaint.message);
+    complaint.message = error_text(request, complaint);
 }
 
 }  // namespace usher::http

@@ -10,5 +10,6 @@ namespace usher::http {
 // Only Usher-Language counts here, because browsers send Accept-Language for programs that compare
 // the English messages.
 void translate_errors(const Request& request, Response& response);
+[[nodiscard]] std::string error_text(const Request& request, const Complaint& complaint);
 
 }  // namespace usher::http

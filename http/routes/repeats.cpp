@@ -3,6 +3,7 @@
 #include <openssl/rand.h>
 
 #include <array>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 
@@ -13,7 +14,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
-#include "http/requests/subscriptions.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
 
@@ -56,16 +57,29 @@ std::string route_name(const Request& request) {
   return request.method + ' ' + path;
 }
 
+// Hashes of this form are stored, so it must stay as it is: with sorted keys, and with numbers as
+// this library prints them. NOLINTNEXTLINE(misc-no-recursion): BodyRules::depth_max bounds it
+nlohmann::json canonical_form(const JsonValue& value) {
+  if (value.is_null()) return nullptr;
+  if (value.is_string()) return value.text;
+  if (!value.is_array() && !value.is_object())
+    return nlohmann::json::parse(value.text, nullptr, /*allow_exceptions=*/false);
+  auto all = value.is_array() ? nlohmann::json::array() : nlohmann::json::object();
+  for (const JsonValue& child : value.children())
+    (value.is_array() ? all.emplace_back() : all[std::string{child.key}]) = canonical_form(child);
+  return all;
+}
+
 // Passwords are left out, because this hash is fast. A replay that starts a session checks them.
 std::string body_hash(const Context& context, const Request& request) {
   constexpr std::size_t parsed_bytes_max = 256 * 1024;
   const bool is_about_account = route_name(request).find(" api/users/") != std::string::npos;
   if (request.body.size() <= parsed_bytes_max)
-    if (auto body = parse_object(request, context.options.body)) {
-      body->erase("password");
-      body->erase("currentPassword");
-      return keyed_hash(context,
-                        body->dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    if (const auto body = object_body(context, request)) {
+      nlohmann::json canonical = canonical_form(*body);
+      canonical.erase("password");
+      canonical.erase("currentPassword");
+      return keyed_hash(context, canonical.dump());
     }
   return is_about_account ? std::string{} : keyed_hash(context, request.body);
 }
@@ -108,14 +122,13 @@ RouteTask<> refuse_conditions(Context& context, const RouteEntry& entry, const R
                                                          "If-Unmodified-Since"};
   for (const std::string_view name : names)
     if (request.headers.find(name) && !(names_resource && name == "If-Match"))
-      co_return tl::unexpected{
-          error_response(400, code::invalid_precondition,
-                         std::string{name} + " is not supported for this request")};
+      co_return tl::unexpected{error_response(
+          400, code::invalid_precondition, phrase("{0} is not supported for this request", name))};
   const auto tags = request.headers.joined("If-Match");
   if (!tags || trimmed(*tags) == "*") co_return {};
   if (!is_etag_list(*tags))
-    co_return tl::unexpected{
-        error_response(400, code::invalid_precondition, "If-Match must be * or a list of ETags")};
+    co_return tl::unexpected{error_response(400, code::invalid_precondition,
+                                            phrase("If-Match must be * or a list of ETags"))};
   if (entry.read && *entry.read) {
     Request get = request;
     get.method = "GET";
@@ -126,7 +139,7 @@ RouteTask<> refuse_conditions(Context& context, const RouteEntry& entry, const R
     if (current.status == 200 && names_etag(*tags, etag_in(context.history(), tag))) co_return {};
   }
   co_return tl::unexpected{
-      error_response(412, code::stale_version, "If-Match does not name the current ETag")};
+      error_response(412, code::stale_version, phrase("If-Match does not name the current ETag"))};
 }
 
 Reply serve_conditional(Context& context, const RouteEntry& entry, const Request& request) {

@@ -76,7 +76,7 @@ Reply run_as_named_user(Context& context, const RouteEntry& entry, const Request
                         std::string_view acts_for) {
   const auto session = co_await signed_in(context, request);
   if (percent_encoded(session.user.text) != acts_for)
-    co_return error_response(401, code::signed_in_as_another, "Signed in as somebody else");
+    co_return error_response(401, code::signed_in_as_another, phrase("Signed in as somebody else"));
   co_return co_await run_route(context, entry, request);
 }
 
@@ -84,9 +84,9 @@ Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& r
   if (const auto wait_s = context.requests.refuse(request.client, context.market.now()))
     co_return too_many_requests(*wait_s);
   if (writes_a_part(request))
-    co_return error_response(400, "Content-Range is not supported: send the complete body");
+    co_return error_response(400, phrase("Content-Range is not supported: send the complete body"));
   if (is_foreign(context.options.origins, request))
-    co_return error_response(403, "Requests from this origin are not allowed");
+    co_return error_response(403, phrase("Requests from this origin are not allowed"));
   if (const auto acts_for = request.headers.find(acts_for_header))
     co_return co_await run_as_named_user(context, entry, request, *acts_for);
   co_return co_await run_route(context, entry, request);
@@ -218,8 +218,18 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   return context;
 }
 
+bool is_upload(const Context& context, std::string_view method, std::string_view target) {
+  if (method != "PUT") return false;
+  Request head;
+  head.method = method;
+  head.path = target.substr(0, target.find('?'));
+  return context.uploads.match(head).handler &&
+         (head.path_params.empty() || ShowId::parse(head.path_param("id")));
+}
+
 void finish_refusal(const Context& context, const Request& request, Response& response) {
   add_common_headers(request, response, "no-store");
+  translate_errors(request, response);
   name_origin(context.options.origins, request, response);
 }
 

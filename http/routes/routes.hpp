@@ -71,6 +71,10 @@ struct Context;  // http/routes/context.hpp: what every route shares
 std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions options,
                                     RouteServices services);
 
+// For FramingLimits::is_upload: whether the request is for a route that takes a file.
+[[nodiscard]] bool is_upload(const Context& context, std::string_view method,
+                             std::string_view target);
+
 // Gives what the front has answered by itself the headers that all answers have.
 void finish_refusal(const Context& context, const Request& request, Response& response);
 

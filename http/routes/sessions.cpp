@@ -92,8 +92,9 @@ RouteTask<Session> guest_session(Context& context, const Request& request) {
   if (!state.is_lost && (!state.guest || state.guest->link_at != link.epoch))
     co_return tl::unexpected{not_authorized()};
   if (state.buyer != guest_of(link.id))
-    co_return tl::unexpected{error_response(
-        401, code::order_has_account, "This order was added to an account. Sign in to see it")};
+    co_return tl::unexpected{
+        error_response(401, code::order_has_account,
+                       phrase("This order was added to an account. Sign in to see it"))};
   co_return Session{state.buyer, std::nullopt, std::nullopt};
 }
 

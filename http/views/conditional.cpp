@@ -77,14 +77,14 @@ std::string list_etag(const Page<OrderRow>& page) { return "W/" + rows_hash(page
 
 tl::expected<WriteConditions, Complaint> conditions_of(const Request& request, History history) {
   WriteConditions conditions;
-  const auto complain = [](std::string message) {
-    return tl::unexpected{Complaint{code::invalid_precondition, std::move(message)}};
+  const auto complain = [](Phrase message) {
+    return tl::unexpected{complaint_of(code::invalid_precondition, std::move(message))};
   };
   if (request.headers.find("If-Unmodified-Since"))
-    return complain("If-Unmodified-Since is not supported here: use If-Match");
+    return complain(phrase("If-Unmodified-Since is not supported here: use If-Match"));
   for (const std::string name : {"If-Match", "If-None-Match"})
     if (const auto list = request.headers.joined(name); list && !is_etag_list(*list))
-      return complain(name + " must be * or name versions, such as \"3\"");
+      return complain(phrase("{0} must be * or name versions, such as \"3\"", name));
   if (const auto list = request.headers.joined("If-Match"); list && trimmed(*list) != "*") {
     conditions.if_match = versions_in(*list, history);
     conditions.unmarked = unmarked_in(*list, history);

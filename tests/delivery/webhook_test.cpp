@@ -260,7 +260,7 @@ TEST_CASE("a webhook at an address that is never called is refused when it is ma
                                  "localhost", "LOCALHOST:3000", "shop.localhost"}) {
     CAPTURE(host);
     const std::string url = "https://" + host + "/hook";
-    CHECK(fault_of_webhook(url, {}).find("private_addresses") != std::string::npos);
+    CHECK(fault_of_webhook(url, {}).english().find("private_addresses") != std::string::npos);
     CHECK(fault_of_webhook(url, at_home()).empty());
   }
   for (const std::string host : {"93.184.216.34", "[2606:2800:220:1::1]", "localhost.example.com"})

@@ -27,7 +27,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # libFuzzer needs instrumented code. Only the parsers and what they link to are compiled, which
   # saves time and avoids asio's coroutines, which Clang 14 cannot compile.
   add_library(usher_fuzzed STATIC)
-  fuzzed_sources(base charset currency hex host_port ids read_file text trace)
+  fuzzed_sources(base charset currency hex host_port ids phrase read_file text trace)
   fuzzed_sources(config *)
   fuzzed_sources(consensus *)
   fuzzed_sources(persistence acked_file checksum erasure record_codec redo)
@@ -35,13 +35,13 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain chain handbacks ledger mail money permission order* position purchase
                  billing colour pricing production rejection seat_marks show show_merge ticket* voucher)
-  fuzzed_sources(actors/market *codec catalogue currency_scale fingerprint local_time mime plan_layout
+  fuzzed_sources(actors/market *codec currency_scale fingerprint local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
   fuzzed_sources(actors/market archive_format dispatcher gateway_pacer https_call position
                  public_address webhook)
-  fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
-                 next_link public_event rate_limit text bearer client_address parser router
+  fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body json_value
+                 message next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
   fuzzed_sources(http/requests auth cross_origin email idempotency office_forms order_request
@@ -49,7 +49,6 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
                  problem sale_view)
-  target_sources(usher_fuzzed PRIVATE ${PROJECT_BINARY_DIR}/catalogues.cpp)
   target_compile_options(usher_fuzzed PUBLIC -O1 -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)

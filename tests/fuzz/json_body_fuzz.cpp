@@ -29,7 +29,7 @@ void demand_complaints(const Validated<T>& result) {
            (!complaint.field.empty() || complaint.code == code::invalid_credentials));
 }
 
-void check_credentials(const JsonBody& body, const ValidationLimits& limits) {
+void check_credentials(const JsonValue& body, const ValidationLimits& limits) {
   const auto credentials = validate_sign_up(body, limits);
   demand_complaints(credentials);
   demand_complaints(validate_sign_in(body));
@@ -41,7 +41,7 @@ void check_credentials(const JsonBody& body, const ValidationLimits& limits) {
   demand(account_name(credentials->account.text) == credentials->account);
 }
 
-void check_offer(const JsonBody& body, const ValidationLimits& limits) {
+void check_offer(const JsonValue& body, const ValidationLimits& limits) {
   const auto offer = validate_offer(body, limits, OfferRule::create);
   demand_complaints(offer);
   if (!offer) return;
@@ -57,7 +57,7 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   Request request;
   request.headers.add("Content-Type", "application/json");
   request.body.assign(reinterpret_cast<const char*>(data), size);
-  const auto body = parse_body(request, {.depth_max = 8});
+  const auto body = read_json(request, {.depth_max = 8});
   if (!body) {
     demand(body.error().status == 400 && !body.error().complaint.message.empty());
     return 0;
@@ -65,17 +65,20 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   demand(is_utf8(request.body));
   const ValidationLimits limits{
       .title_length_max = 10, .price_minor_max = 1'000'000, .explains_price_notation = true};
-  for (const auto& [name, field] : body->fields) demand(is_utf8(field.as_text().value_or("")));
+  const JsonBody top_level = parse_body(request, {}).value();
+  for (const auto& [name, field] : top_level.fields)
+    demand(is_utf8(field.as_text().value_or("")) && field.as_text() == body->as_text(name));
   check_credentials(*body, limits);
   check_offer(*body, limits);
   demand_complaints(validate_order(*body));
   demand_complaints(validate_payment(*body, limits));
-  const auto order = read_order_request(request.body);
+  const auto order = read_order_request(*body);
   demand(!order || (!order->items.empty() && order->items.size() <= Order::tickets_max));
-  const auto wish = read_wish(request.body);
+  const auto wish = read_wish(*body);
   demand(!wish || wish->quantity <= Order::tickets_max);
-  const auto refund = read_refund_request(request);
-  demand(refund ? refund->tickets.size() <= refund_tickets_max : refund.error().status == 400);
+  const auto refund = read_refund_request(*body);
+  demand(refund ? refund->tickets.size() <= refund_tickets_max
+                : refund.error().code == code::invalid_refund);
   return 0;
 }
 

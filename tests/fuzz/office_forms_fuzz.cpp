@@ -37,28 +37,31 @@ bool is_valid(const Validated<T>& read) {
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
-  if (const auto code = read_code_form(bytes, nullptr, {}); is_valid(code)) {
+  const auto document = parse_json(bytes);
+  if (!document) return 0;
+  const JsonValue body = document->root();
+  if (const auto code = read_code_form(body, nullptr, {}); is_valid(code)) {
     const Discount& off = code->terms.discount;
     check_text(code->text, code_length_max);
     demand(off.percent <= 100 && off.amount >= Money{} &&
            (off.percent == 0 || off.amount == Money{}));
   }
-  if (const auto sale = read_counter_sale(bytes); is_valid(sale)) {
+  if (const auto sale = read_counter_sale(body); is_valid(sale)) {
     check_text(sale->contact.address, postal_address_length_max);
     demand(sale->contact.email.find('\n') == std::string::npos);
-    demand(read_contact(bytes) == sale->contact);
+    demand(read_contact(body) == sale->contact);
   }
-  if (const auto moves = read_moves(bytes); is_valid(moves))
+  if (const auto moves = read_moves(body); is_valid(moves))
     demand(!moves->empty() && moves->size() <= Order::tickets_max);
-  if (const auto details = read_invoice_details(bytes, {{}, "", "", "UTC"}); is_valid(details)) {
+  if (const auto details = read_invoice_details(body, {{}, "", "", "UTC"}); is_valid(details)) {
     check_text(details->prefix, invoice_prefix_length_max);
     check_text(details->note, invoice_note_length_max);
   }
-  if (const auto message = read_message(bytes); is_valid(message)) {
+  if (const auto message = read_message(body); is_valid(message)) {
     check_text(message->text, ShowMessage::text_length_max);
     demand(message->subject.find('\n') == std::string::npos);
   }
-  if (const auto search = read_order_search(bytes); is_valid(search))
+  if (const auto search = read_order_search(body); is_valid(search))
     check_text(search->text, OrderSearch::length_max);
   return 0;
 }

@@ -10,7 +10,6 @@
 #include "http/front/protocol/parser.hpp"
 #include "http/front/router.hpp"
 #include "http/front/text.hpp"
-#include "http/requests/shows/seat_file.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
 
@@ -116,9 +115,6 @@ std::optional<Pairs> matched(std::string_view route, const std::vector<std::stri
 void check_route(Request request) {
   static const Router router = make_router();
   const auto match = router.match(request);
-  // Only the upload routes get the larger limit on their bodies.
-  if (is_show_upload(request.method, request.target))
-    demand(match.pattern == seats_route || match.pattern == model_route);
   const auto given = segments(request.path);
   for (const auto route : routes)
     if (const auto parameters = matched(route, given))

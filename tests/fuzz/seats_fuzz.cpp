@@ -24,7 +24,8 @@ void demand(bool condition) {
 }
 
 void check_import(const http::SeatImport& seats) {
-  if (!seats) return demand(!seats.error().empty() && http::is_utf8(seats.error()));
+  if (!seats)
+    return demand(!seats.error().english().empty() && http::is_utf8(seats.error().english()));
   demand(decode_plan(encode_plan(seats->plan)) == seats->plan);
   const SeatPicker picker{seats->plan};
   for (std::size_t i = 0; i < seats->groups.size(); ++i)
@@ -36,8 +37,9 @@ void check_import(const http::SeatImport& seats) {
 // What the bounded input leaves out must not change whether a text is valid.
 void check_json(const std::string& bytes) {
   if (bytes.size() > http::JsonNode::text_bytes_max) return;
-  const auto tree = http::parse_json_tree(bytes);
-  if (!tree && tree.error().ends_with("nested too deeply")) return;
+  http::TextCursor cursor{bytes};
+  const auto tree = http::parse_json_tree(cursor, {}, {});
+  if (!tree && tree.error().english().ends_with("nested too deeply")) return;
   demand(tree.has_value() == nlohmann::json::accept(bytes));
 }
 
@@ -56,13 +58,15 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     demand(aisles->gaps.size() <= http::AisleChoice::listed_max &&
            std::is_sorted(aisles->gaps.begin(), aisles->gaps.end()));
   if (const auto plan = decode_plan(bytes)) demand(encode_plan(*plan) == bytes);
-  if (const auto form = http::read_show_form(bytes, nullptr, {})) {
+  const auto body = http::parse_json(bytes);
+  if (!body) return 0;
+  if (const auto form = http::read_show_form(body->root(), nullptr, {})) {
     const Show::Details& show = form->details;
     const auto again =
         parse_local_time(local_time_text(show.starts_at, show.time_zone), show.time_zone);
     demand(again.value_or(show.starts_at) == show.starts_at);
   }
-  if (const auto form = http::read_production_form(bytes, nullptr, {}, 0))
+  if (const auto form = http::read_production_form(body->root(), nullptr, {}, 0))
     demand(!form->dates.empty() &&
            std::all_of(form->dates.begin(), form->dates.end(),
                        [&](TimeMs start) { return start > 0 && start < form->details.starts_at; }));

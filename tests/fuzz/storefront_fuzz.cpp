@@ -6,7 +6,7 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/domain/colour.hpp"
-#include "actors/market/language/catalogue.hpp"
+#include "base/phrase.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/requests/shows/picture_import.hpp"
 #include "http/views/page_parts.hpp"
@@ -42,16 +42,17 @@ void check_page(const std::string& text) {
 
 void check_forms(const std::string& text) {
   using namespace usher;
-  if (const auto guest = http::read_guest(text); guest && guest->email.empty()) std::abort();
-  if (const auto gift = http::read_gift(text); gift && gift->tickets.empty()) std::abort();
-  if (const auto shop = http::read_shop_details(text);
+  const auto body = http::parse_json(text).value_or(http::JsonDocument{});
+  if (const auto guest = http::read_guest(body.root()); guest && guest->email.empty()) std::abort();
+  if (const auto gift = http::read_gift(body.root()); gift && gift->tickets.empty()) std::abort();
+  if (const auto shop = http::read_shop_details(body.root());
       shop && !shop->colour.empty() && !Colour::parse(shop->colour))
     std::abort();
   if (const auto colour = Colour::parse(text); colour && !Colour::parse(colour->on_dark().text()))
     std::abort();
   if (read_signed_id("key", TokenKind::guest, "ug_" + text)) std::abort();
-  if (const auto german = catalogue_of("de")->translated(text); german && german->empty())
-    std::abort();
+  if (Phrase::from_bytes(text).english().size() > Phrase::text_bytes_max) std::abort();
+  if (text.size() <= Phrase::text_bytes_max && phrase("{0}", text).english() != text) std::abort();
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
+#include <nlohmann/json.hpp>
 
 #include "actors/market/domain/events/subject.hpp"
 #include "http/front/public_event.hpp"
@@ -46,7 +47,7 @@ void check_subjects(const std::vector<std::string>& subjects) {
            }));
 }
 
-void check_grant(const Json& body) {
+void check_grant(const JsonValue& body, const Json& reference) {
   const auto grant = read_grant(body, now);
   if (!is_accepted(grant)) return;
   check_subjects(grant->subjects);
@@ -58,8 +59,8 @@ void check_grant(const Json& body) {
                 {"expiresInMs", grant->expires_at - now}};
   for (const Scope scope : grant->scopes)
     again["scopes"].push_back(scope_names.at(static_cast<std::size_t>(scope) - 1).second);
-  demand(again["scopes"] == body.value("scopes", Json::array({"subscriptions"})));
-  demand(read_grant(again, now) == grant);
+  demand(again["scopes"] == reference.value("scopes", Json::array({"subscriptions"})));
+  demand(read_grant(parse_json(again.dump()).value().root(), now) == grant);
 }
 
 // The URL is passed on as a C string and goes into a request line.
@@ -68,7 +69,7 @@ void check_url(const std::string& url) {
   demand(std::ranges::none_of(url, [](unsigned char c) { return c <= ' ' || c == 0x7f; }));
 }
 
-void check_definition(const Json& body) {
+void check_definition(const JsonValue& body) {
   static const WebhookOptions webhooks;
   static const std::vector<std::string> granted = {"ticket:*", "order:created"};
   const auto definition = read_definition(body, limits, webhooks, granted);
@@ -89,13 +90,14 @@ void check_definition(const Json& body) {
     check_url(definition->url);
     again["url"] = definition->url;
   }
-  demand(read_definition(again, limits, webhooks, granted) == definition);
+  demand(read_definition(parse_json(again.dump()).value().root(), limits, webhooks, granted) ==
+         definition);
 }
 
-void check_start(const Json& body) {
+void check_start(const JsonValue& body, const Json& reference) {
   const auto start = read_start(body);
   if (!is_accepted(start)) return;
-  const Json sent = body.value("from", Json{});
+  const Json sent = reference.value("from", Json{});
   demand(sent.is_null() ? start->from == "start" : sent == start->from);
   demand(start->is_end == (start->from == "now"));
   const auto cursor = parse_cursor(start->from);
@@ -105,22 +107,22 @@ void check_start(const Json& body) {
   demand(cursor->mark || cursor->seq == 0);
 }
 
-void check_next(const Json& body) {
+void check_next(const JsonValue& body, const Json& reference) {
   const auto next = read_next(body, limits);
   if (!is_accepted(next)) return;
   demand(next->limit >= 1 && next->limit <= limits.events_max);
   demand(next->wait_ms >= 0 && next->wait_ms <= limits.wait_ms_max);
   // No number is rounded or clamped.
-  const Json limit = body.value("limit", Json{}), wait = body.value("waitMs", Json{});
+  const Json limit = reference.value("limit", Json{}), wait = reference.value("waitMs", Json{});
   demand(limit.is_null() ? next->limit == 1 : limit == next->limit);
   demand(wait.is_null() ? next->wait_ms == 0 : wait == next->wait_ms);
 }
 
-void check_leases(const Json& body) {
+void check_leases(const JsonValue& body, const Json& reference) {
   const auto leases = read_leases(body, limits);
   if (!is_accepted(leases)) return;
   demand(!leases->empty() && leases->size() <= limits.events_max);
-  demand(leases->size() == body.at("leases").size());
+  demand(leases->size() == reference.at("leases").size());
   for (const LeaseId& lease : *leases) demand(parse_lease(text_of(lease)) == lease);
 }
 
@@ -139,8 +141,8 @@ bool is_event_id(std::string_view text, std::size_t shards) {
          is_canonical_number(parts[1]);
 }
 
-void check_event_id(const Json& body, std::size_t shards) {
-  const Json sent = body.value("event", Json{});
+void check_event_id(const JsonValue& body, const Json& reference, std::size_t shards) {
+  const Json sent = reference.value("event", Json{});
   const auto id = read_event_id(body, shards);
   demand(is_accepted(id) == (sent.is_string() && is_event_id(sent.get<std::string>(), shards)));
   demand(!id || sent == *id);
@@ -152,19 +154,21 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   Request request;
   request.headers.add("Content-Type", "application/json");
   request.body.assign(reinterpret_cast<const char*>(data), size);
-  const auto body = parse_object(request, {.depth_max = 8});
+  const auto body = read_json(request, {.depth_max = 8}).and_then(as_object);
   if (!body) {
     demand(body.error().status == 400 && !body.error().complaint.message.empty());
     return 0;
   }
   demand(body->is_object());
-  check_grant(*body);
+  const Json reference = Json::parse(size == 0 ? "{}" : request.body, nullptr, false);
+  if (reference.is_discarded()) return 0;  // a number does not fit a double
+  check_grant(*body, reference);
   check_definition(*body);
-  check_start(*body);
-  check_next(*body);
-  check_leases(*body);
-  check_event_id(*body, 64);
-  check_event_id(*body, 128);
+  check_start(*body, reference);
+  check_next(*body, reference);
+  check_leases(*body, reference);
+  check_event_id(*body, reference, 64);
+  check_event_id(*body, reference, 128);
   return 0;
 }
 

@@ -40,10 +40,12 @@ JsonBody body(std::string text) {
   return std::move(*result);
 }
 
+JsonDocument document(const std::string& text) { return parse_json(text).value(); }
+
 // The complaint about the price, or the minor units.
 std::string price_of(const std::string& json) {
-  const auto offer =
-      validate_offer(body(R"({"title":"A","price":)" + json + "}"), limits, OfferRule::create);
+  const auto offer = validate_offer(document(R"({"title":"A","price":)" + json + "}").root(),
+                                    limits, OfferRule::create);
   if (offer) return std::to_string(offer->price.minor);
   REQUIRE(offer.error().size() == 1);
   CHECK(offer.error()[0].field == "price");
@@ -51,8 +53,8 @@ std::string price_of(const std::string& json) {
 }
 
 std::string title_of(const std::string& json) {
-  const auto offer =
-      validate_offer(body(R"({"price":1,"title":)" + json + "}"), limits, OfferRule::create);
+  const auto offer = validate_offer(document(R"({"price":1,"title":)" + json + "}").root(), limits,
+                                    OfferRule::create);
   if (offer) return offer->title;
   REQUIRE(offer.error().size() == 1);
   CHECK(offer.error()[0].field == "title");
@@ -118,7 +120,8 @@ TEST_CASE("these are not") {
 TEST_CASE("an address that is short only in Punycode is refused at its sign-up") {
   const std::string label = "xn--fiq" + std::string(54, 'a') + '.';
   const auto sign_up = [](const std::string& email) {
-    return validate_sign_up(body(R"({"password":"long enough","email":")" + email + "\"}"), {});
+    return validate_sign_up(
+        document(R"({"password":"long enough","email":")" + email + "\"}").root(), {});
   };
   CHECK(sign_up("a@" + label + label + "com"));
   CHECK_FALSE(sign_up("a@" + label + label + label + "com"));
@@ -148,9 +151,9 @@ TEST_CASE("an account has one name, and the one that older versions gave it") {
 }
 
 TEST_CASE("who has an address with something invisible signs in, and nobody makes another") {
-  const auto json = body(R"({"email":"a\u200bb@x.co","password":"secret"})");
-  CHECK(validate_sign_in(json).has_value());
-  const auto refused = validate_sign_up(json, limits);
+  const auto json = document(R"({"email":"a\u200bb@x.co","password":"secret"})");
+  CHECK(validate_sign_in(json.root()).has_value());
+  const auto refused = validate_sign_up(json.root(), limits);
   REQUIRE_FALSE(refused);
   CHECK(refused.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
 }
@@ -160,23 +163,26 @@ TEST_CASE("a domain that is no encoding of a name is nobody's new address") {
   for (const char* domain : {"xn--a.com", "XN--A.com", "mail.xn--zzzzzzzzzzz.com", "xn--.com",
                              "x.xn--a", "b\u00fccher.xn--a"}) {
     CAPTURE(domain);
-    const auto json = body(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
-    const auto refused = validate_sign_up(json, limits);
+    const auto json =
+        document(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
+    const auto refused = validate_sign_up(json.root(), limits);
     REQUIRE_FALSE(refused);
     CHECK(refused.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
   }
-  CHECK(validate_sign_in(body(R"({"email":"a@xn--a.com","password":"secret"})")).has_value());
+  CHECK(validate_sign_in(document(R"({"email":"a@xn--a.com","password":"secret"})").root())
+            .has_value());
   for (const char* domain : {"xn--bcher-kva.example", "x.xn--p1ai", "ab--c.com", "a-b.com"}) {
     CAPTURE(domain);
-    const auto json = body(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
-    CHECK(validate_sign_up(json, limits).has_value());
+    const auto json =
+        document(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
+    CHECK(validate_sign_up(json.root(), limits).has_value());
   }
 }
 
 TEST_CASE("passwords are trimmed, then counted in characters") {
   const auto accepts = [](const std::string& password) {
     const nlohmann::json json{{"email", "a@x.co"}, {"password", password}};
-    const auto credentials = validate_sign_up(body(json.dump()), limits);
+    const auto credentials = validate_sign_up(document(json.dump()).root(), limits);
     return credentials ? credentials->password : "no";
   };
   CHECK(accepts("abc") == "no");
@@ -197,7 +203,7 @@ TEST_CASE("the limits of passwords are configurable and named in the text") {
   production.password_length_min = 10;
   production.password_length_max = 128;
   const auto credentials =
-      validate_sign_up(body(R"({"email":"a@x.co","password":"123456789"})"), production);
+      validate_sign_up(document(R"({"email":"a@x.co","password":"123456789"})").root(), production);
   REQUIRE_FALSE(credentials);
   CHECK(credentials.error() ==
         Complaints{{code::invalid_password, "Password must be between 10 and 128 characters",
@@ -208,7 +214,7 @@ TEST_CASE("an e-mail that is not text is not valid") {
   for (const std::string json : {"null", "5", "true", "[]", "[\"a@x.co\"]", "{}"}) {
     CAPTURE(json);
     const auto text = R"({"password":"abcd","email":)" + json + "}";
-    const auto credentials = validate_sign_up(body(text), limits);
+    const auto credentials = validate_sign_up(document(text).root(), limits);
     REQUIRE_FALSE(credentials);
     CHECK(credentials.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
   }
@@ -285,7 +291,7 @@ TEST_CASE("a title has a largest length, in characters") {
 }
 
 TEST_CASE("a missing price has another text when a ticket is changed") {
-  const auto offer = validate_offer(body("{}"), limits, OfferRule::update);
+  const auto offer = validate_offer(document("{}").root(), limits, OfferRule::update);
   REQUIRE_FALSE(offer);
   CHECK(offer.error() ==
         Complaints{
@@ -437,8 +443,8 @@ TEST_CASE("fields without end do not fill the memory") {
 TEST_CASE("a price has the decimals of its currency, and the gateway's limits") {
   ValidationLimits in;
   const auto complaint_or_minor = [&](const std::string& json) {
-    const auto offer =
-        validate_offer(body(R"({"title":"A","price":)" + json + "}"), in, OfferRule::create);
+    const auto offer = validate_offer(document(R"({"title":"A","price":)" + json + "}").root(), in,
+                                      OfferRule::create);
     return offer ? std::to_string(offer->price.minor) : offer.error()[0].message;
   };
   in.currency = *find_currency("jpy");

@@ -1,4 +1,4 @@
-"""The server's catalogues have every message of its mail and PDFs, with the same arguments."""
+"""The server's catalogues have every message of its mail, PDFs and errors."""
 import json
 import re
 import unittest
@@ -11,13 +11,19 @@ CATALOGUES = sorted((ROOT / "actors/market/language/catalogues").glob("*.json"))
 LITERAL = r'"(?:[^"\\]|\\.)*"'
 
 
-def messages_in_source():
-    found = set()
-    for folder in ("mail", "invoices"):
-        for source in (ROOT / "actors/market" / folder).rglob("*.cpp"):
-            for call in re.findall(rf"\b(?:say|line)\(((?:\s*{LITERAL})+)", source.read_text()):
-                found.add("".join(json.loads(part) for part in re.findall(LITERAL, call)))
-    return found
+def sources(*folders):
+    return [path for folder in folders for path in (ROOT / folder).rglob("*.?pp")]
+
+
+def first_arguments(function, *folders):
+    return {"".join(json.loads(part) for part in re.findall(LITERAL, call))
+            for source in sources(*folders)
+            for call in re.findall(rf"\b(?:{function})\(((?:\s*{LITERAL})+)", source.read_text())}
+
+
+def found_in(pattern, *folders):
+    return [f"{source.relative_to(ROOT)}: {found}" for source in sources(*folders)
+            for found in re.findall(pattern, source.read_text())]
 
 
 class Arguments(unittest.TestCase):
@@ -57,7 +63,7 @@ class Catalogues(unittest.TestCase):
         self.assertEqual({path.stem for path in CATALOGUES} | {"en"}, pages)
 
     def test_every_message_is_translated_with_its_arguments(self):
-        used = messages_in_source()
+        used = first_arguments("say|line", "actors/market/mail", "actors/market/invoices")
         for path, messages in zip(CATALOGUES, self.each("messages")):
             name = path.relative_to(ROOT)
             self.assertFalse(used - set(messages), f"{name} has no translation of these messages")
@@ -65,17 +71,35 @@ class Catalogues(unittest.TestCase):
             for english, translation in messages.items():
                 self.assertEqual(arguments(translation), arguments(english), f"{name}: {english}")
 
-    def test_a_pattern_has_only_marks_of_one_letter_that_its_english_text_fills(self):
-        for patterns in self.each("patterns"):
-            for english, translation in patterns.items():
-                self.assertNotRegex(english + translation, r"\{(?![A-Za-z]\})")
-                self.assertLessEqual(set(re.findall(r"\{.\}", translation)),
-                                     set(re.findall(r"\{.\}", english)))
+    def test_every_phrase_is_translated_with_its_arguments(self):
+        used = first_arguments("phrase", "actors/market", "http", "server")
+        # A translation may leave these out: a library's English, and an example in API notation.
+        optional = {"this is not valid JSON: {0}", "must be an amount in {0}, such as {1}"}
+        for path, phrases in zip(CATALOGUES, self.each("phrases")):
+            name = path.relative_to(ROOT)
+            self.assertFalse(used - set(phrases), f"{name} has no translation of these phrases")
+            self.assertFalse(set(phrases) - used, f"{name} has these phrases, which nothing uses")
+            for english, translation in phrases.items():
+                self.assertNotRegex(english + translation, r"\{(?!\d\})")
+                given, taken = (set(re.findall(r"\{\d\}", text)) for text in (english, translation))
+                self.assertIn(taken, [given, set()] if english in optional else [given], english)
 
-    def test_the_text_of_a_code_has_no_argument_but_the_english_error(self):
+    def test_the_id_of_every_phrase_is_a_literal(self):
+        self.assertEqual(found_in(r'\bphrase\(\s*[^"\s].*', "actors/market", "http", "server"), [])
+
+    def test_the_shop_writes_no_error_without_a_phrase(self):
+        plain_error = r'(?:error_response\((?:\s*[\w:]+,)+|\{\s*code::\w+,)\s*".*'
+        self.assertEqual(found_in(plain_error, "http/routes", "http/requests", "http/views"), [])
+        plain_detail = r'(?:(?:refusal|error\(\))\.detail =|\{\s*Rejection::\w+,\s*\w+,)\s*".*'
+        self.assertEqual(found_in(plain_detail, "actors/market"), [])
+
+    def test_every_code_whose_errors_have_no_phrase_has_a_sentence(self):
+        wanted = {"not_ready", "invalid_signature", "invalid_event"}
+        for folder, prefix in (("http/front", '"'), ("service", '"'), ("http/requests", "decline")):
+            header = (ROOT / folder / "error_codes.hpp").read_text()
+            wanted |= set(re.findall(rf"ErrorCode (\w+)\{{{prefix}", header))
         for codes in self.each("codes"):
-            for code, text in codes.items():
-                self.assertLessEqual(arguments(text), {"english"}, code)
+            self.assertEqual(set(codes), wanted)
 
     def test_every_code_is_one_of_the_api(self):
         described = (ROOT / "docs/openapi.yaml").read_text()

@@ -109,6 +109,17 @@ class Languages(OfficeShop):
             answer = seller.call("POST", "shows", **SHOW | {field: f"{year}-01-01T10:00"})
             self.assert_refused(answer, "invalid_show", field)
 
+    def test_an_error_of_a_route_or_an_actor_is_wholly_german(self):
+        seller = self.person(self.seller.headers | {"Usher-Language": "de"})
+        show = self.seller.publish()
+        [ticket] = Guest(self.node, GERMAN).book(show)
+        refund = seller.call("POST", f"orders/{ticket['orderId']}/refunds", amount="abc")
+        self.assertEqual(refund.json["errors"][0]["message"],
+                         "Der Betrag muss ein positives Vielfaches von 0,01 sein")
+        order = seller.call("POST", "orders", showId=show,
+                            items=[{"category": "Box", "quantity": 1}])
+        self.assertEqual(order.json["errors"][0]["message"], "Die Kategorie „Box“ gibt es nicht")
+
     def test_errors_are_translated_only_for_a_client_that_asks(self):
         def said(headers, **form):
             answer = self.person(self.seller.headers | headers).call("POST", "shows", **SHOW | form)

@@ -77,7 +77,7 @@ Task<std::size_t> accept_gift(Invocation call, GiftId gift) {
   if (tickets.front().state.sale()->holder == call.user())
     co_return rejected_as(
         Rejection::gift_not_open,
-        "These tickets are already yours. Send the link to the person who is to get them");
+        phrase("These tickets are already yours. Send the link to the person who is to get them"));
   const Ticket::Command accept =
       Ticket::AcceptGift{gift, call.user(), CodeId{call.market.ids.new_ticket_id().bytes()}};
   std::vector<Task<Seen<Ticket>>> each;

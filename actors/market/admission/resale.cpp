@@ -14,7 +14,7 @@ namespace {
 tl::unexpected<Refusal> refusal_during(Ticket::Restriction restriction) {
   if (restriction == Ticket::Restriction::refund) return rejected_as(Rejection::refund_in_progress);
   return rejected_as(Rejection::payment_disputed,
-                     "A ticket cannot be resold while its payment is disputed");
+                     phrase("A ticket cannot be resold while its payment is disputed"));
 }
 
 // Without payouts the reseller is paid by a refund, so the payment must have that much left. Below
@@ -32,7 +32,7 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
   if (!offer.by_payout && payment && offer.price > refundable(*order.state, *payment))
     co_return rejected_as(
         Rejection::resale_price_too_high,
-        "Part of your payment was refunded, and the price cannot be more than the rest");
+        phrase("Part of your payment was refunded, and the price cannot be more than the rest"));
   co_return offer;
 }
 
@@ -41,15 +41,16 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout) {
   if (order_of_guest(call.user()))
     co_return rejected_as(Rejection::account_required,
-                          "Add the order to an account to resell a ticket");
+                          phrase("Add the order to an account to resell a ticket"));
   co_await require_reconciled(call);
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
   if (!pass.ticket.listing.show) co_return co_await if_order_allows(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
   if (!show.is_upcoming) co_return rejected_as(Rejection::resale_closed);
   if (show.is_stopped)
-    co_return rejected_as(Rejection::resale_closed,
-                          "The seller has stopped the sale, so tickets cannot be resold for now");
+    co_return rejected_as(
+        Rejection::resale_closed,
+        phrase("The seller has stopped the sale, so tickets cannot be resold for now"));
   offer.cap_percent = show.resale_cap_percent;
   offer.until = show.trade_ends_at;
   co_return co_await if_order_allows(call, pass, offer);

@@ -27,8 +27,9 @@ Task<> check_holders(Invocation call, OrderId id, UserId buyer, std::vector<Want
   holders.erase(guest_of(id));
   const auto open = co_await addresses_of(call, holders);
   if (open.size() == holders.size()) co_return {};
-  co_return rejected_as(Rejection::seat_not_movable,
-                        "The holder's account is closed, so a new ticket could not be delivered");
+  co_return rejected_as(
+      Rejection::seat_not_movable,
+      phrase("The holder's account is closed, so a new ticket could not be delivered"));
 }
 
 }  // namespace

@@ -59,13 +59,14 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
   }
   const bool is_online_guest = order.guest && order_of_guest(order.buyer);
   if (is_online_guest && contact == Contact{} && !order.has_ended())
-    co_return rejected_as(Rejection::contact_not_changeable, "Pay or cancel the order first");
+    co_return rejected_as(Rejection::contact_not_changeable,
+                          phrase("Pay or cancel the order first"));
   if (is_online_guest && contact == Contact{} && !call.caller.is_operator) {
     const auto waits = co_await call.market.outbox.has_tickets_for(order.buyer);
     if (waits)
       co_return rejected_as(
           Rejection::contact_not_changeable,
-          "Your tickets are still being mailed. Try again when they have arrived");
+          phrase("Your tickets are still being mailed. Try again when they have arrived"));
   }
   if (order.guest && contact != Contact{}) contact.email = order.contact.value_or(Contact{}).email;
   co_return co_await contacts::store(call, id, order, std::move(contact));
@@ -75,8 +76,9 @@ Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email
   auto order = co_await contacts::supported_order(call, id);
   const auto before = order.state;
   if (!order_of_guest(before->buyer) && !(before->guest && call.caller.is_operator))
-    co_return rejected_as(Rejection::contact_not_changeable,
-                          "The order belongs to an account, whose owner can change its address");
+    co_return rejected_as(
+        Rejection::contact_not_changeable,
+        phrase("The order belongs to an account, whose owner can change its address"));
   Contact contact = before->contact.value_or(Contact{});
   contact.email = std::move(email);
   co_return co_await contacts::store(call, id, *before, std::move(contact));
@@ -93,9 +95,10 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   const Order::State& order = *read.state;
   if (order.status != Order::Status::complete || order.is_called_off ||
       order.returns.size() == order.places())
-    co_return rejected_as(Rejection::mail_not_resendable, "The order has no valid tickets");
+    co_return rejected_as(Rejection::mail_not_resendable, phrase("The order has no valid tickets"));
   if (order_of_guest(order.buyer) && order.contact.value_or(Contact{}).email.empty())
-    co_return rejected_as(Rejection::mail_not_resendable, "The order has no e-mail address");
+    co_return rejected_as(Rejection::mail_not_resendable,
+                          phrase("The order has no e-mail address"));
   const Mail::Command queue = Mail::Queue{{MailKind::confirmation, order.buyer, id.hex(),
                                            order.ticket.title, order.total(), order.places()},
                                           {},

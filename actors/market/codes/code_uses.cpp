@@ -43,7 +43,7 @@ Task<Seen<Voucher>> check(Invocation call, VoucherId id, Voucher::Reservation re
 
 Answered<void> FoundCode::check(TimeMs now) const {
   if (const auto why = voucher->terms.why_not_valid(now); !why.empty())
-    return rejected_as(Rejection::invalid_code, std::string{why});
+    return rejected_as(Rejection::invalid_code, why);
   if (voucher->terms.uses_max && voucher->used >= *voucher->terms.uses_max)
     return rejected_as(Rejection::code_used_up);
   return {};

@@ -25,11 +25,13 @@ void Hosted<Voucher>::perform(const Outbox& outbox, const VoucherId& id,
 void Hosted<Voucher>::explain(Refusal& refusal, const Voucher::State* state,
                               const Voucher::Command&) {
   if (is(refusal, Rejection::invalid_code))
-    refusal.detail = "A code without a limit does not count its uses. Make a new code with a limit";
+    set_message(
+        refusal,
+        phrase("A code without a limit does not count its uses. Make a new code with a limit"));
   if (is(refusal, Rejection::code_used_up) && state &&
       state->used < state->terms.uses_max.value_or(state->used + 1))
-    refusal.detail =
-        "Unpaid orders hold the remaining uses of this code. Try again later, or order without it";
+    set_message(refusal, phrase("Unpaid orders hold the remaining uses of this code. Try again "
+                                "later, or order without it"));
 }
 
 // An attempt is open if its last event reserved it. So this reads the stream backwards, and stops

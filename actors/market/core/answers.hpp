@@ -8,6 +8,7 @@
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/runtime/answers.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -31,8 +32,23 @@ struct SellerPeriod {
   TimeMs until = 0;  // exclusive
 };
 
-[[nodiscard]] inline tl::unexpected<Refusal> rejected_as(Rejection why, std::string detail = {}) {
-  return tl::unexpected(Refusal{why, 0, std::move(detail)});
+// Gives a rejection its message for the user. The phrase travels in `code`, where a node of release
+// 0.4.0 ignores it, and its English text in `detail`, which such a node shows.
+inline void set_message(Refusal& refusal, const Phrase& message) {
+  refusal.detail = message.english();
+  refusal.code = message.bytes();
+}
+
+// Empty if the refusal has none, as when it comes from a node of release 0.4.0.
+[[nodiscard]] inline Phrase message_of(const Refusal& refusal) {
+  return Phrase::from_bytes(refusal.code);
+}
+
+[[nodiscard]] inline tl::unexpected<Refusal> rejected_as(Rejection why,
+                                                         const Phrase& message = {}) {
+  Refusal refusal{why, 0, {}};
+  if (!message.empty()) set_message(refusal, message);
+  return tl::unexpected(std::move(refusal));
 }
 
 [[nodiscard]] inline bool is(const Refusal& refusal, Rejection rejection) {

@@ -14,15 +14,17 @@ namespace usher {
 namespace account_closing {
 namespace {
 
-constexpr const char* reserved_ticket =
-    "A buyer has reserved one of your tickets. Try again when that order has ended";
+Phrase reserved_ticket() {
+  return phrase("A buyer has reserved one of your tickets. Try again when that order has ended");
+}
 
 activity::Step require_ended(Invocation /*call*/, UserId /*buyer*/, OrderRow order) {
   if (order.state.has_ended()) co_return {};
   const bool is_paying = order.state.status == Order::Status::awaiting_payment;
   co_return rejected_as(Rejection::account_in_use,
-                        is_paying ? "A payment of yours is under way. Try again when it has ended"
-                                  : "Pay or cancel your open orders first");
+                        is_paying
+                            ? phrase("A payment of yours is under way. Try again when it has ended")
+                            : phrase("Pay or cancel your open orders first"));
 }
 
 // Its code is withheld, so nobody could use it after the closing.
@@ -31,19 +33,21 @@ activity::Step require_no_gift(Invocation /*call*/, UserId holder, TicketRow tic
   if (!state.valid_code() || state.admission || !state.sale()->transferred ||
       state.sale()->holder != holder)
     co_return {};
-  co_return rejected_as(Rejection::account_in_use,
-                        "You have received a ticket. Confirm your address and download it first");
+  co_return rejected_as(
+      Rejection::account_in_use,
+      phrase("You have received a ticket. Confirm your address and download it first"));
 }
 
 activity::Step require_unreserved(Invocation /*call*/, UserId /*seller*/, TicketRow ticket) {
   if (!ticket.state.hold || ticket.state.sale()) co_return {};
-  co_return rejected_as(Rejection::account_in_use, reserved_ticket);
+  co_return rejected_as(Rejection::account_in_use, reserved_ticket());
 }
 
 activity::Step require_over(Invocation /*call*/, UserId /*seller*/, ShowSummary show) {
   if (!show.is_upcoming) co_return {};
-  co_return rejected_as(Rejection::account_in_use,
-                        "Cancel your upcoming shows first, or wait until they have taken place");
+  co_return rejected_as(
+      Rejection::account_in_use,
+      phrase("Cancel your upcoming shows first, or wait until they have taken place"));
 }
 
 activity::Step withdraw_listing(Invocation call, UserId seller, TicketRow ticket) {
@@ -54,7 +58,7 @@ activity::Step withdraw_listing(Invocation call, UserId seller, TicketRow ticket
 
 activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
   if (!activity::is_offered_by(ticket.state, holder)) co_return {};
-  if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket);
+  if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket());
   const Ticket::Command end = Ticket::EndResale{std::move(holder)};
   co_return co_await activity::change_ticket(call, ticket.id, end);
 }

@@ -42,14 +42,15 @@ Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep 
     if (organisation.members.size() > 1 && !call.caller.is_operator)
       co_return rejected_as(
           Rejection::account_in_use,
-          '"' + organisation.name + "\" would end with your account. " +
-              (organisation.is_personal
-                   ? "Remove its other members first"
-                   : "Make another member an owner, or remove the members first"));
+          phrase("\"{0}\" would end with your account. {1}", organisation.name,
+                 (organisation.is_personal
+                      ? phrase("Remove its other members first")
+                      : phrase("Make another member an owner, or remove the members first"))));
     if (organisation.is_personal) continue;
     auto done = co_await attempt(prepare(call, organisation.seller));
     if (!done && is(done.error(), Rejection::account_in_use))
-      done.error().detail = '"' + organisation.name + "\": " + done.error().detail;
+      set_message(done.error(),
+                  phrase("\"{0}\": {1}", organisation.name, message_of(done.error())));
     if (!done) co_return done;
   }
   co_return {};

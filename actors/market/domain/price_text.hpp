@@ -4,6 +4,7 @@
 #include <string>
 
 #include "actors/market/domain/money.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -24,6 +25,14 @@ namespace usher {
   text += ' ';
   for (const char letter : currency.code) text += static_cast<char>(letter - 'a' + 'A');
   return text;
+}
+
+// The same for a message, where the reader's language chooses the decimal separator.
+[[nodiscard]] inline Phrase price_phrase(Money price, const Currency& currency) {
+  const std::string text = price_text(price, currency);
+  const auto point = text.find('.');
+  if (point == std::string::npos) return phrase("{0}", text);
+  return phrase("{0}.{1}", text.substr(0, point), text.substr(point + 1));
 }
 
 }  // namespace usher

@@ -16,6 +16,18 @@ std::string party_text(const Party& party, const Language& language) {
   return text;
 }
 
+// A document stores a seat only as a part of its line, "Title (Stalls, row A, seat 5)", and the
+// order may have moved to other seats since then.
+std::string line_text(const std::string& stored, const Language& language) {
+  constexpr std::string_view row_label = "row ", seat_label = ", seat ";
+  const auto seat_at = stored.rfind(seat_label), row_at = stored.rfind(row_label, seat_at);
+  if (seat_at == std::string::npos || row_at == std::string::npos) return stored;
+  const std::string row = stored.substr(0, seat_at).substr(row_at + row_label.size());
+  const Phrase line = phrase("{0}row {1}, seat {2}", stored.substr(0, row_at), row,
+                             stored.substr(seat_at + seat_label.size()));
+  return language.text_of(line).value_or(stored);
+}
+
 std::string payment_text(const Document& document, const Language& language) {
   std::string way = language.say("online");
   if (document.tender)
@@ -56,7 +68,7 @@ PrintedDocument printed(const Document& document, const Currency& currency,
   const std::string tax = say("Tax {text}%", tax_rate_text(document.tax_rate));
   page.header = {say("Ticket"), say("Net"), tax, say("Total")};
   for (const DocumentLine& line : document.lines) {
-    std::string text = "1 × " + language.translated(line.text).value_or(line.text);
+    std::string text = "1 × " + line_text(line.text, language);
     if (line.parts.discount != Money{})
       text += '\n' + say("After a discount of {text}", amount(line.parts.discount.minor));
     if (line.parts.fee != Money{})

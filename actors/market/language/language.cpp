@@ -62,16 +62,21 @@ std::string Language::say(const char* message, std::initializer_list<Argument> a
   return U_SUCCESS(status) ? languages::utf8(text) : pattern;
 }
 
-std::optional<std::string> Language::translated(std::string_view english) const {
-  return catalogue_ ? catalogue_->translated(english) : std::nullopt;
+std::optional<std::string> Language::text_of(const Phrase& message) const {
+  if (!catalogue_) return message.english();
+  return message.text([this](std::string_view id) -> std::optional<std::string_view> {
+    const auto found = catalogue_->phrases.find(id);
+    if (found == catalogue_->phrases.end()) return std::nullopt;
+    return found->second;
+  });
 }
 
-std::string Language::error(std::string_view code, const std::string& english) const {
-  if (!catalogue_) return english;
-  if (auto exact = catalogue_->translated(english)) return *std::move(exact);
-  const auto general = catalogue_->codes.find(code);
-  if (general == catalogue_->codes.end()) return english;
-  return say(general->second.c_str(), {{"english", english}});
+std::optional<std::string> Language::error(std::string_view code, const Phrase& message) const {
+  if (!catalogue_) return std::nullopt;
+  if (auto exact = text_of(message)) return exact;
+  if (const auto found = catalogue_->codes.find(code); found != catalogue_->codes.end())
+    return found->second;
+  return text_of(phrase("The request was refused"));
 }
 
 std::string Language::amount(Money amount, const Currency& currency) const {

@@ -11,6 +11,7 @@
 
 #include "actors/market/domain/money.hpp"
 #include "base/ids.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -30,11 +31,12 @@ class Language {
   // `message` is English, in ICU's MessageFormat, and is also the key in the catalogues.
   [[nodiscard]] std::string say(const char* message,
                                 std::initializer_list<Argument> arguments = {}) const;
-  // For text that exists only in English, such as an error from another node. It is matched against
-  // the catalogue's patterns. nullopt if none fits, or the language is English.
-  [[nodiscard]] std::optional<std::string> translated(std::string_view english) const;
-  // The same, or else the general sentence for the code, or else the English.
-  [[nodiscard]] std::string error(std::string_view code, const std::string& english) const;
+  // nullopt if the catalogue lacks a part of the phrase.
+  [[nodiscard]] std::optional<std::string> text_of(const Phrase& message) const;
+  // The text of an error, wholly in this language: that of its phrase, or else the sentence for its
+  // code, or else a general one. nullopt if the language is English.
+  [[nodiscard]] std::optional<std::string> error(std::string_view code,
+                                                 const Phrase& message) const;
 
   [[nodiscard]] std::string amount(Money amount, const Currency& currency) const;
   [[nodiscard]] std::string date(TimeMs time, std::string_view zone) const;

@@ -35,7 +35,7 @@ Task<Seen<Organisation>> found_organisation(Invocation call, UserId seller, std:
   if (static_cast<std::size_t>(owned) >= owned_organisations_max)
     co_return rejected_as(
         Rejection::organisation_limit,
-        "An account can own at most " + std::to_string(owned_organisations_max) + " organisations");
+        phrase("An account can own at most {0} organisations", owned_organisations_max));
   const Organisation::Command found = Organisation::Found{seller, call.user(), std::move(name)};
   co_return co_await change_organisation(call, seller, found);
 }

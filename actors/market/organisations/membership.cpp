@@ -100,11 +100,11 @@ Task<> require_approval(Invocation call, UserId seller, std::string organizer) {
   const auto record = co_await membership::record_of(call, std::move(seller));
   if (!record)
     co_return rejected_as(Rejection::seller_not_approved,
-                          "Give your organisation a name, so that the shop can approve it");
+                          phrase("Give your organisation a name, so that the shop can approve it"));
   if (!record->standing.is_approved) co_return rejected_as(Rejection::seller_not_approved);
   if (organizer.empty() || organizer == record->name) co_return {};
   co_return rejected_as(Rejection::seller_not_approved,
-                        "The organizer must be your approved name: " + record->name);
+                        phrase("The organizer must be your approved name: {0}", record->name));
 }
 
 Task<std::string> name_of_seller(Invocation call, UserId seller) {

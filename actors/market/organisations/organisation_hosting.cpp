@@ -36,13 +36,12 @@ void Hosted<Organisation>::explain(Refusal& refusal, const Organisation::State*,
                                    const Organisation::Command& command) {
   if (!is(refusal, Rejection::organisation_limit)) return;
   if (std::holds_alternative<Organisation::AddKey>(command))
-    refusal.detail = "An organisation can have at most " + std::to_string(Organisation::keys_max) +
-                     " API keys. Revoke one first";
+    set_message(refusal, phrase("An organisation can have at most {0} API keys. Revoke one first",
+                                Organisation::keys_max));
   else
-    refusal.detail = "An organisation can have at most " +
-                     std::to_string(Organisation::members_max) +
-                     " members and open invitations, and can invite " +
-                     std::to_string(Organisation::invitations_per_day_max) + " people a day";
+    set_message(refusal, phrase("An organisation can have at most {0} members and open "
+                                "invitations, and can invite {1} people a day",
+                                Organisation::members_max, Organisation::invitations_per_day_max));
 }
 
 template struct Compiled<Organisation>;

@@ -57,9 +57,9 @@ Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadl
   const Invocation call{market, {}, deadline - market.now()};
   const auto reconciled = co_await attempt(require_reconciled(call));
   if (!reconciled && is(reconciled.error(), Rejection::awaits_reconciliation))
-    co_return rejected_as(
-        Rejection::awaits_reconciliation,
-        "Resales are paused after a technical fault. Nothing was charged. Please try again later");
+    co_return rejected_as(Rejection::awaits_reconciliation,
+                          phrase("Resales are paused after a technical fault. Nothing was charged. "
+                                 "Please try again later"));
   if (!reconciled) co_return reconciled;
   const TicketId id = purchase.state->ticket.id;
   const auto ticket = co_await market.tickets.get(id, kept.seen_at(market.now()));
@@ -68,7 +68,7 @@ Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadl
       co_await market.orders.get(ticket.state->resale->sale.order, kept.seen_at(market.now()));
   if (restriction_of(*earlier.state, id))
     co_return rejected_as(Rejection::ticket_withdrawn,
-                          "This ticket cannot be resold at present. Nothing was charged");
+                          phrase("This ticket cannot be resold at present. Nothing was charged"));
   co_return {};
 }
 

@@ -116,20 +116,23 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
     if (order.is_live || counts_ms <= 0 || places == 0 || ++ended != rules.repeated_holds_max)
       continue;
     constexpr DurationMs minute_ms = 60'000;
-    Refusal refusal{
-        Rejection::too_many_holds, 0,
-        "Too many of your recent orders were not paid or were given back. You can order again in " +
-            std::to_string((counts_ms + minute_ms - 1) / minute_ms) + " min"};
-    refusal.retry_after_ms = counts_ms;
-    return tl::unexpected{std::move(refusal)};
+    auto refused = rejected_as(Rejection::too_many_holds,
+                               phrase("Too many of your recent orders were not paid or were given "
+                                      "back. You can order again in {0} min",
+                                      (counts_ms + minute_ms - 1) / minute_ms));
+    refused.value().retry_after_ms = counts_ms;
+    return refused;
   }
   if (rules.unpaid_places_max == 0 || held + places <= rules.unpaid_places_max)
     return std::monostate{};
-  std::string message = "You can hold at most " + std::to_string(rules.unpaid_places_max) +
-                        " unpaid tickets at a time";
   if (held > 0 && places > 0)
-    message += ", and you hold " + std::to_string(held) + ". Pay or cancel an order first";
-  return rejected_as(Rejection::too_many_unpaid_places, std::move(message));
+    return rejected_as(Rejection::too_many_unpaid_places,
+                       phrase("You can hold at most {0} unpaid tickets at a time, and you hold "
+                              "{1}. Pay or cancel an order first",
+                              rules.unpaid_places_max, held));
+  return rejected_as(
+      Rejection::too_many_unpaid_places,
+      phrase("You can hold at most {0} unpaid tickets at a time", rules.unpaid_places_max));
 }
 
 }  // namespace
@@ -184,7 +187,7 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   if (wanted.network) {
     if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
     if (rules.guest_places_max == 0)
-      co_return rejected_as(Rejection::account_required, "Sign in to order from this shop");
+      co_return rejected_as(Rejection::account_required, phrase("Sign in to order from this shop"));
     rules.unpaid_places_max = rules.guest_places_max;
     rules.repeated_holds_max *= buyers_per_network;
   }
@@ -198,9 +201,8 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   const auto orders = co_await read_list(queries_, queries_.runtime(), query, *shards);
   auto room = hold_query::judge(rules, orders.rows, wanted.is_placed ? 0 : wanted.places, now);
   if (!room && wanted.network)
-    room.error().detail =
-        "Guests at your network address have too many unpaid orders. Sign in to order, or try "
-        "again later";
+    set_message(room.error(), phrase("Guests at your network address have too many unpaid orders. "
+                                     "Sign in to order, or try again later"));
   co_return room;
 }
 
@@ -218,10 +220,10 @@ Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint6
   const auto orders = co_await read_list(queries_, queries_.runtime(), recent, *shards);
   auto room = hold_query::judge(rules, orders.rows, places + awaited, now);
   if (!room && awaited > 0 && is(room.error(), Rejection::too_many_unpaid_places))
-    room.error().detail = "You can hold or wait for at most " +
-                          std::to_string(rules.unpaid_places_max) +
-                          " unpaid tickets at a time, and you wait for " + std::to_string(awaited) +
-                          " of other shows. Leave a waiting list first";
+    set_message(room.error(),
+                phrase("You can hold or wait for at most {0} unpaid tickets at a time, and you "
+                       "wait for {1} of other shows. Leave a waiting list first",
+                       rules.unpaid_places_max, awaited));
   co_return room;
 }
 

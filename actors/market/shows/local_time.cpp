@@ -2,6 +2,7 @@
 
 #include <cctz/time_zone.h>
 
+#include <array>
 #include <fstream>
 #include <map>
 #include <optional>
@@ -57,17 +58,17 @@ std::optional<Instant> parse_as_utc(std::string text, const std::string& suffix)
 
 bool is_time_zone(std::string_view name) { return local_times::find_zone(name).has_value(); }
 
-tl::expected<TimeMs, std::string> parse_local_time(std::string_view text, std::string_view zone) {
-  using Error = tl::unexpected<std::string>;
+tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text, std::string_view zone) {
+  using Error = tl::unexpected<Phrase>;
   const auto rules = local_times::find_zone(zone);
-  if (!rules) return Error{"needs a known time zone"};
+  if (!rules) return Error{phrase("needs a known time zone")};
   const auto absolute = local_times::parse_as_utc(std::string{text}, "%Ez");
   const auto written = absolute ? absolute : local_times::parse_as_utc(std::string{text}, "");
-  if (!written) return Error{"must be a date and time such as 2027-06-14T19:30"};
+  if (!written) return Error{phrase("must be a date and time such as 2027-06-14T19:30")};
   const cctz::civil_second civil = cctz::convert(*written, cctz::utc_time_zone());
   if (civil.year() < local_times::year_min || civil.year() > local_times::year_max)
-    return Error{"must be between the years " + std::to_string(local_times::year_min) + " and " +
-                 std::to_string(local_times::year_max)};
+    return Error{phrase("must be between the years {0} and {1}", local_times::year_min,
+                        local_times::year_max)};
   const auto in_ms = [](local_times::Instant time) {
     return time.time_since_epoch().count() * 1000;
   };
@@ -75,11 +76,11 @@ tl::expected<TimeMs, std::string> parse_local_time(std::string_view text, std::s
 
   const auto found = rules->lookup(civil);
   if (found.kind == cctz::time_zone::civil_lookup::SKIPPED)
-    return Error{"does not exist in " + std::string{zone} + ", because the clocks go forward"};
+    return Error{phrase("does not exist in {0}, because the clocks go forward", zone)};
   if (found.kind == cctz::time_zone::civil_lookup::REPEATED)
-    return Error{"occurs twice in " + std::string{zone} + ", because the clocks go back: write " +
-                 local_time_text(in_ms(found.pre), zone) + " or " +
-                 local_time_text(in_ms(found.post), zone)};
+    return Error{phrase("occurs twice in {0}, because the clocks go back: write {1} or {2}", zone,
+                        local_time_text(in_ms(found.pre), zone),
+                        local_time_text(in_ms(found.post), zone))};
   return in_ms(found.pre);
 }
 
@@ -113,6 +114,22 @@ std::string readable_time(TimeMs time, std::string_view zone) {
   return cctz::format("%a %d %b %Y, %H:%M (", local_times::instant(time),
                       rules.value_or(cctz::utc_time_zone())) +
          std::string{rules ? zone : "UTC"} + ')';
+}
+
+Phrase time_phrase(TimeMs time, std::string_view zone) {
+  static const std::array weekdays{phrase("Mon"), phrase("Tue"), phrase("Wed"), phrase("Thu"),
+                                   phrase("Fri"), phrase("Sat"), phrase("Sun")};
+  static const std::array months{phrase("Jan"), phrase("Feb"), phrase("Mar"), phrase("Apr"),
+                                 phrase("May"), phrase("Jun"), phrase("Jul"), phrase("Aug"),
+                                 phrase("Sep"), phrase("Oct"), phrase("Nov"), phrase("Dec")};
+  const auto found = local_times::find_zone(zone);
+  const cctz::time_zone rules = found.value_or(cctz::utc_time_zone());
+  const auto instant = local_times::instant(time);
+  const cctz::civil_day day{cctz::convert(instant, rules)};
+  return phrase(
+      "{0} {1} {2} {3}, {4} ({5})", weekdays.at(static_cast<std::size_t>(cctz::get_weekday(day))),
+      cctz::format("%d", instant, rules), months.at(static_cast<std::size_t>(day.month() - 1)),
+      day.year(), cctz::format("%H:%M", instant, rules), found ? zone : "UTC");
 }
 
 }  // namespace usher

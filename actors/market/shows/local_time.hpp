@@ -7,6 +7,7 @@
 #include <tl/expected.hpp>
 
 #include "base/ids.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -14,8 +15,8 @@ namespace usher {
 
 // Reads "2027-06-14T19:30", with optional seconds and UTC offset. Without an offset, a time that
 // the zone skips or repeats is an error. The error follows the name of the field.
-[[nodiscard]] tl::expected<TimeMs, std::string> parse_local_time(std::string_view text,
-                                                                 std::string_view zone);
+[[nodiscard]] tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text,
+                                                            std::string_view zone);
 // The inverse. It adds seconds and the offset only where they are needed.
 [[nodiscard]] std::string local_time_text(TimeMs time, std::string_view zone);
 // "2027-06-14T19:30:00+02:00"
@@ -30,5 +31,7 @@ namespace usher {
                                                  int days_later = 0);
 // "Mon 14 Jun 2027, 19:30 (Europe/Berlin)"
 [[nodiscard]] std::string readable_time(TimeMs time, std::string_view zone);
+// The same for a message.
+[[nodiscard]] Phrase time_phrase(TimeMs time, std::string_view zone);
 
 }  // namespace usher

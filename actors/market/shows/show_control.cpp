@@ -19,9 +19,9 @@ Task<> require_show_quota(Invocation call, std::size_t more) {
     page.after = shows.next;
   } while (page.after && open < limit);
   if (open + more <= limit) co_return {};
-  co_return rejected_as(Rejection::too_many_shows,
-                        "An account can have at most " + std::to_string(limit) +
-                            " drafts and upcoming shows. Cancel one first");
+  co_return rejected_as(
+      Rejection::too_many_shows,
+      phrase("An account can have at most {0} drafts and upcoming shows. Cancel one first", limit));
 }
 
 Task<> compute_on_worker(Market& market, std::string client, std::function<void()> work) {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/domain/shows/production.hpp"
@@ -27,7 +28,7 @@ std::vector<ViewRow> Hosted<Show>::rows(const ShowId& id, const Show::State& sho
 void Hosted<Show>::explain(Refusal& refusal, const Show::State* show,
                            const Show::Command& command) {
   if (refusal.why == decltype(refusal.why){Rejection::invalid_show})
-    refusal.detail = Show::objection(show, command);
+    set_message(refusal, Show::objection(show, command));
 }
 
 template <class A>

@@ -13,7 +13,7 @@
 namespace usher::http {
 namespace {
 
-using CellError = tl::unexpected<std::string>;
+using CellError = tl::unexpected<Phrase>;
 
 // In folded form.
 std::string_view sign_of_currency(std::string_view code) {
@@ -55,16 +55,17 @@ std::string quoted_cell(std::string_view text) {
          (rest.empty() ? "\"" : "…\"");
 }
 
-tl::expected<std::string, std::string> read_label(std::string_view text) {
+tl::expected<std::string, Phrase> read_label(std::string_view text) {
   const auto too_long = [] {
-    return CellError{"is longer than " + std::to_string(label_bytes_max) + " bytes"};
+    return CellError{phrase("is longer than {0} bytes", label_bytes_max)};
   };
   if (text.size() > 4 * label_bytes_max) return too_long();
   text = without_blanks(text);
   std::string label;
   while (!text.empty()) {
     const std::string_view before = text;
-    if (take_code_point(text) == 0xFFFD) return CellError{"has a character in a wrong encoding"};
+    if (take_code_point(text) == 0xFFFD)
+      return CellError{phrase("has a character in a wrong encoding")};
     const std::string_view character = before.substr(0, before.size() - text.size());
     if (!without_blanks(character).empty())
       label += character;
@@ -77,29 +78,27 @@ tl::expected<std::string, std::string> read_label(std::string_view text) {
   const auto found = fault_of_line(label);
   if (!found) return label;
   if (found->fault == TextFault::nothing_visible) return std::string{};
-  return CellError{"contains the control character " + code_point_name(found->character)};
+  return CellError{phrase("contains the control character {0}", code_point_name(found->character))};
 }
 
-tl::expected<Money, std::string> read_show_price(std::string_view text,
-                                                 const ValidationLimits& limits) {
-  const auto amount = [&](std::int64_t minor) { return price_text({minor}, limits.currency); };
+tl::expected<Money, Phrase> read_show_price(std::string_view text, const ValidationLimits& limits) {
+  const auto amount = [&](std::int64_t minor) { return price_phrase({minor}, limits.currency); };
   const auto price = parse_money(text, limits.currency);
   if (!price && price.error() == MoneyError::not_a_number)
-    return CellError{"must be an amount in " + std::string{limits.currency.code} + ", such as " +
-                     amount(1250)};
+    return CellError{
+        phrase("must be an amount in {0}, such as {1}", limits.currency.code, amount(1250))};
   if (!price && price.error() == MoneyError::too_many_decimals)
-    return CellError{"must have at most " + std::to_string(limits.currency.decimals) + " decimals"};
+    return CellError{phrase("must have at most {0} decimals", limits.currency.decimals)};
   if (price && price->minor == 0) return *price;
   if (!price || price->minor < limits.price_minor_min || price->minor > limits.price_minor_max)
-    return CellError{"must be 0, or between " + amount(limits.price_minor_min) + " and " +
-                     amount(limits.price_minor_max)};
+    return CellError{phrase("must be 0, or between {0} and {1}", amount(limits.price_minor_min),
+                            amount(limits.price_minor_max))};
   if (price->minor % limits.price_minor_step != 0)
-    return CellError{"must be a multiple of " + amount(limits.price_minor_step)};
+    return CellError{phrase("must be a multiple of {0}", amount(limits.price_minor_step))};
   return *price;
 }
 
-tl::expected<Money, std::string> read_price_cell(std::string_view text,
-                                                 const ValidationLimits& limits) {
+tl::expected<Money, Phrase> read_price_cell(std::string_view text, const ValidationLimits& limits) {
   constexpr auto none = std::string_view::npos;
   const std::string plain = text.size() <= label_bytes_max ? folded(text) : std::string{};
   std::string_view number = trimmed(plain);
@@ -114,9 +113,10 @@ tl::expected<Money, std::string> read_price_cell(std::string_view text,
   if (may_group && limits.currency.decimals == 0)
     point = none;
   else if (may_group && (limits.currency.decimals != 3 || number[point] == ','))
-    return CellError{"is ambiguous: write it with a decimal point, at most " +
-                     std::to_string(limits.currency.decimals) +
-                     " decimals and no thousands separator"};
+    return CellError{
+        phrase("is ambiguous: write it with a decimal point, at most {0} decimals and no thousands "
+               "separator",
+               limits.currency.decimals)};
   auto decimal = without_grouping(number.substr(0, point));
   if (decimal && point != none) decimal->append(".").append(number.substr(point + 1));
   return read_show_price(decimal.value_or(""), limits);

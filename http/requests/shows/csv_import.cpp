@@ -51,17 +51,18 @@ class Records {
 
   // Visits each record that has a value, without its trailing empty cells.
   ImportStep read(TextCursor& text, std::size_t line, const Visit& visit) {
-    constexpr const char* unclosed = "a quote opens here and is not closed";
+    const Phrase unclosed = phrase("a quote opens here and is not closed");
     for (std::size_t first = line, bytes = 0; !text.piece().empty(); ++line) {
-      if (line > lines_max) return error_in_line(line, "the file has too many lines");
+      if (line > lines_max) return error_in_line(line, phrase("the file has too many lines"));
       const std::string part = take_line(text);
       bytes += part.size();
       if (bytes > record_bytes_max)
-        return error_in_line(first, line > first ? unclosed : "the line is too long");
+        return error_in_line(first, line > first ? unclosed : phrase("the line is too long"));
       if (csv_parse(&parser_, part.data(), part.size(), on_cell, on_end, this) != part.size())
         return error_in_line(
-            first, line > first ? unclosed
-                                : "a quote stands inside a value: double it and quote the value");
+            first, line > first
+                       ? unclosed
+                       : phrase("a quote stands inside a value: double it and quote the value"));
       if (text.piece().empty() && csv_fini(&parser_, on_cell, on_end, this) != 0)
         return error_in_line(first, unclosed);
       if (!std::exchange(has_ended_, false)) continue;
@@ -104,8 +105,7 @@ struct Header {
 
 // The first line that is complete with standard names, or else with aliases, or else the most
 // likely one.
-tl::expected<Header, std::string> find_header(const EncodedText& file,
-                                              const ColumnMapping& mapping) {
+tl::expected<Header, Phrase> find_header(const EncodedText& file, const ColumnMapping& mapping) {
   std::optional<Header> best;
   TextCursor text{file};
   for (std::size_t line = 1; line <= header_line_max && !text.piece().empty(); ++line) {
@@ -152,29 +152,32 @@ class Table {
     if (names_units || is_total(cells, entry)) return {};
     if (cells.size() > header_.fields.width())
       return error_in_line(
-          line, "there are more values than columns: quote a value that contains the separator");
+          line,
+          phrase("there are more values than columns: quote a value that contains the separator"));
     // Merged cells are saved like this, and their seats would land in a section without a name.
     if (has_sections_.value_or(!entry.section.empty()) == entry.section.empty())
-      return error_in_line(line, "either every seat has a section, or none");
+      return error_in_line(line, phrase("either every seat has a section, or none"));
     has_sections_ = !entry.section.empty();
 
     if (const auto text = cell(SeatField::price); !text.empty()) {
       const auto price = read_price_cell(text, rules_.limits);
       if (!price)
-        return error_in_line(line, "the price " + quoted_cell(text) + ' ' + price.error());
+        return error_in_line(line, phrase("the price {0} {1}", quoted_cell(text), price.error()));
       entry.price = *price;
     }
     for (const SeatField axis : {SeatField::x, SeatField::y}) {
       if (cell(axis).empty()) continue;
       const auto value = read_coordinate(cell(axis));
       if (!value)
-        return error_in_line(line, "the position " + quoted_cell(cell(axis)) + " is not a number");
+        return error_in_line(line,
+                             phrase("the position {0} is not a number", quoted_cell(cell(axis))));
       (axis == SeatField::x ? entry.x : entry.y) = value;
     }
     const auto kind = read_seat_kind(cell(SeatField::kind));
     if (!kind)
-      return error_in_line(line, "the kind " + quoted_cell(cell(SeatField::kind)) +
-                                     " must be empty, ordinary, wheelchair, companion or unsold");
+      return error_in_line(
+          line, phrase("the kind {0} must be empty, ordinary, wheelchair, companion or unsold",
+                       quoted_cell(cell(SeatField::kind))));
     entry.kind = *kind;
     entry.follows_aisle = std::exchange(follows_aisle_, false);
     return seats_.add(entry);
@@ -229,7 +232,7 @@ Attempt read_seats(const EncodedText& file, const Header& header, const ImportRu
 SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
   auto header = seat_csv::find_header(text, rules.columns);
   if (!header) return tl::unexpected{header.error()};
-  if (const std::string fault = header->fields.fault(); !fault.empty())
+  if (const Phrase fault = header->fields.fault(); !fault.empty())
     return error_in_line(header->line, fault);
   auto first = seat_csv::read_seats(text, *header, rules);
   auto other = first.seats ? std::nullopt : header->fields.with_other_section();
@@ -240,8 +243,8 @@ SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
   return std::move(second.lines_accepted > first.lines_accepted ? second.seats : first.seats);
 }
 
-tl::expected<SeatColumns, std::string> columns_of_csv(const EncodedText& text,
-                                                      const ColumnMapping& mapping) {
+tl::expected<SeatColumns, Phrase> columns_of_csv(const EncodedText& text,
+                                                 const ColumnMapping& mapping) {
   return seat_csv::find_header(text, mapping).map([](const seat_csv::Header& header) {
     return header.fields.columns();
   });

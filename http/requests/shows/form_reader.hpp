@@ -8,45 +8,44 @@
 #include <string>
 #include <string_view>
 
-#include "http/requests/shows/json_tree.hpp"
+#include "http/front/json_value.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {
 
-// An empty body counts as {}.
-[[nodiscard]] Validated<JsonNode> form_body(std::string_view json, ErrorCode code);
-
 class FormReader {
  public:
+  static constexpr std::size_t text_bytes_max = 65'535;
+
   struct Field {
     std::string name;
-    std::string label;  // begins a sentence
+    Phrase label;  // begins a sentence
   };
 
-  // The body must outlive the reader.
-  FormReader(const JsonNode& body, ErrorCode code) : body_(body), code_(code) {}
+  // The body's document must outlive the reader.
+  FormReader(const JsonValue& body, ErrorCode code) : body_(body), code_(code) {}
 
-  void complain(const Field& field, const std::string& cause);
-  [[nodiscard]] static bool is_blank(const JsonNode& node);
+  void complain(const Field& field, const Phrase& cause);
+  [[nodiscard]] static bool is_blank(const JsonValue& node);
 
   void read_line(const Field& field, std::size_t length_max, std::string& value,
                  bool is_required = true);
   void read_lines(const Field& field, std::size_t length_max, std::string& value,
                   bool is_required = false);
-  void read_flag(const Field& field, const JsonNode* node, bool& value);
+  void read_flag(const Field& field, const std::optional<JsonValue>& node, bool& value);
   // Zero if it is blank. Unlike a price, it may be less than the gateway can charge.
   void read_amount(const Field& field, ValidationLimits limits, Money& value);
   // nullopt if it is blank.
-  std::optional<std::uint64_t> whole(const JsonNode& node, const Field& field, std::uint64_t min,
+  std::optional<std::uint64_t> whole(const JsonValue& node, const Field& field, std::uint64_t min,
                                      std::uint64_t max);
 
   // nullopt if it is blank.
   template <class AnId>
   void read_id(const Field& field, std::optional<AnId>& id) {
-    const JsonNode* node = body_.find(field.name);
+    const auto node = body_.find(field.name);
     if (!node) return;
     id = AnId::parse(node->text);
-    if (!id && !is_blank(*node)) complain(field, "must be an id of 24 hexadecimal digits");
+    if (!id && !is_blank(*node)) complain(field, phrase("must be an id of 24 hexadecimal digits"));
   }
 
   template <class T>
@@ -56,7 +55,7 @@ class FormReader {
   }
 
  protected:
-  const JsonNode& body_;
+  const JsonValue body_;
 
  private:
   bool read_text(const Field& field, std::size_t length_max, std::string& value);

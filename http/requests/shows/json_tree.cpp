@@ -41,34 +41,34 @@ class JsonTreeReader {
   bool end_object() { return close(); }
   bool end_array() { return close(); }
   bool parse_error(std::size_t, const std::string&, const std::exception& cause) {
-    if (input_.is_cut_off()) return fail(too_many);
+    if (input_.is_cut_off()) return fail(too_many());
     // The cause stands between the position and a quotation of the input, which may be any bytes.
     const std::string_view what = cause.what();
     const auto dash = what.find(" - ");
-    if (dash == std::string_view::npos) return fail("a number is too large");
+    if (dash == std::string_view::npos) return fail(phrase("a number is too large"));
     const std::string_view rest = what.substr(dash + 3);
-    return fail("this is not valid JSON: " + std::string{rest.substr(0, rest.find("; last read"))});
+    return fail(phrase("this is not valid JSON: {0}", rest.substr(0, rest.find("; last read"))));
   }
 
   JsonNode root;
-  std::string error;
+  Phrase error;
 
  private:
-  static constexpr const char* too_many = "the JSON has too many unexpected values";
+  static Phrase too_many() { return phrase("the JSON has too many unexpected values"); }
 
   struct Kept {
     std::size_t nodes = 0;
     std::size_t bytes = 0;
   };
 
-  bool fail(const std::string& cause) {
-    error = "Line " + std::to_string(input_.line()) + ": " + cause;
+  bool fail(const Phrase& cause) {
+    error = phrase("Line {0}: {1}", input_.line(), cause);
     return false;
   }
   bool keep(JsonNode node) {
     kept_.bytes += node.key.size() + node.text.size();
     if (++kept_.nodes > JsonNode::kept_max || kept_.bytes > JsonNode::kept_bytes_max)
-      return fail(too_many);
+      return fail(too_many());
     (path_.empty() ? root : path_.back().children.emplace_back()) = std::move(node);
     return true;
   }
@@ -88,7 +88,7 @@ class JsonTreeReader {
   }
   bool open(Kind kind) {
     if (path_.size() + skipped_depth_ == JsonNode::depth_max)
-      return fail("the JSON is nested too deeply");
+      return fail(phrase("the JSON is nested too deeply"));
     if (skips_value()) {
       ++skipped_depth_;
       return true;
@@ -139,14 +139,9 @@ std::string_view JsonNode::text_of(std::string_view name) const {
   return member->text;
 }
 
-tl::expected<JsonNode, std::string> parse_json_tree(std::string_view text) {
-  TextCursor cursor{text};
-  return parse_json_tree(cursor, {}, {});
-}
-
-tl::expected<JsonNode, std::string> parse_json_tree(TextCursor& text,
-                                                    std::span<const std::string_view> keys,
-                                                    const JsonFilter& filter) {
+tl::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
+                                               std::span<const std::string_view> keys,
+                                               const JsonFilter& filter) {
   JsonInput input{text};
   JsonTreeReader reader{input, keys, filter};
   if (!nlohmann::json::sax_parse(JsonInput::Iterator{&input}, JsonInput::Iterator{}, &reader))

@@ -1,5 +1,5 @@
-// Nested JSON with line numbers, in bounded memory. Numbers keep their text, because money must not
-// pass through floating point.
+// An uploaded JSON file with line numbers, in bounded memory. Numbers keep their text, because
+// money must not pass through floating point.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +10,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "base/phrase.hpp"
 #include "http/requests/shows/text_cursor.hpp"
 
 namespace usher::http {
@@ -36,11 +37,11 @@ struct JsonNode {
 
 // Sees each complete array and object, as the last of the path from the root. It returns whether
 // the node stays in the tree, or an error that ends the parse.
-using JsonFilter = std::function<tl::expected<bool, std::string>(std::span<const JsonNode> path)>;
+using JsonFilter = std::function<tl::expected<bool, Phrase>(std::span<const JsonNode> path)>;
 
-[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(std::string_view text);
 // Members whose key is not in `keys` are checked for their syntax only, and take no memory.
-[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(
-    TextCursor& text, std::span<const std::string_view> keys, const JsonFilter& filter);
+[[nodiscard]] tl::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
+                                                             std::span<const std::string_view> keys,
+                                                             const JsonFilter& filter);
 
 }  // namespace usher::http

@@ -20,20 +20,21 @@ struct Point {
   double y = 0;
 };
 
-tl::expected<std::optional<Point>, std::string> position_of(const JsonNode& node) {
+tl::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
   const JsonNode* position = node.find("position");
   if (!position || position->kind == JsonNode::Kind::null) return std::nullopt;
   const auto x = read_coordinate(position->text_of("x")),
              y = read_coordinate(position->text_of("y"));
-  if (!x || !y) return error_in_line(position->line, "a position needs the numbers x and y");
+  if (!x || !y)
+    return error_in_line(position->line, phrase("a position needs the numbers x and y"));
   return Point{*x, *y};
 }
 
 // Checked before it is stored, so that waiting seats take little memory.
-tl::expected<std::string, std::string> label_of(const JsonNode& node, std::string_view key,
-                                                const std::string& name) {
-  return read_label(node.text_of(key)).map_error([&](const std::string& cause) {
-    return error_in_line(node.line, "the " + name + ' ' + cause).value();
+tl::expected<std::string, Phrase> label_of(const JsonNode& node, std::string_view key,
+                                           const Phrase& subject) {
+  return read_label(node.text_of(key)).map_error([&](const Phrase& cause) {
+    return error_in_line(node.line, phrase("{0} {1}", subject, cause)).value();
   });
 }
 
@@ -41,7 +42,7 @@ class Reader {
  public:
   explicit Reader(const ImportRules& rules) : collector_(rules) {}
 
-  tl::expected<bool, std::string> filter(std::span<const JsonNode> path) {
+  tl::expected<bool, Phrase> filter(std::span<const JsonNode> path) {
     constexpr std::string_view lists[] = {"zones", "rows", "seats"};
     const JsonNode& node = path.back();
     if (path.size() == 1 || (path.size() % 2 == 0 && node.key == "position")) return true;
@@ -50,7 +51,7 @@ class Reader {
       if (i == std::size(lists) || path[2 * i + 1].key != lists[i]) return false;
     if (path.size() % 2 == 0) {  // a list, whose objects are gone by now
       if (node.kind == JsonNode::Kind::array && node.children.empty()) return true;
-      return error_in_line(node.line, node.key + " must be a list of objects");
+      return error_in_line(node.line, phrase("{0} must be a list of objects", node.key));
     }
     const auto position = position_of(node);
     if (!position) return tl::unexpected{position.error()};
@@ -80,10 +81,10 @@ class Reader {
 
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
     if (++count_ > Show::places_max) return too_many_seats(seat.line);
-    auto number = label_of(seat, "seat_number", "seat");
+    auto number = label_of(seat, "seat_number", phrase("the seat"));
     if (!number) return tl::unexpected{number.error()};
-    if (number->empty()) return error_in_line(seat.line, "the seat number is missing");
-    auto category = label_of(seat, "category", "category");
+    if (number->empty()) return error_in_line(seat.line, phrase("the seat number is missing"));
+    auto category = label_of(seat, "category", phrase("the category"));
     if (!category) return tl::unexpected{category.error()};
     seats_.push_back({seat.line, rows_.size(), std::move(*number), std::move(*category), position});
     return {};
@@ -91,7 +92,7 @@ class Reader {
 
   ImportStep end_row(const JsonNode& row, Point origin) {
     if (seats_.empty() || seats_.back().row != rows_.size()) return {};
-    auto number = label_of(row, "row_number", "row");
+    auto number = label_of(row, "row_number", phrase("the row"));
     if (!number) return tl::unexpected{number.error()};
     rows_.push_back({std::move(*number), origin});
     return {};
@@ -131,7 +132,7 @@ SeatImport import_pretix(const EncodedText& text, const ImportRules& rules) {
                                     std::bind_front(&pretix_plan::Reader::filter, &reader));
   if (!root) return tl::unexpected{root.error()};
   if (!root->find("zones"))
-    return error_in_line(root->line, "a pretix seating plan needs a list of zones");
+    return error_in_line(root->line, phrase("a pretix seating plan needs a list of zones"));
   return std::move(reader).finish();
 }
 

@@ -36,13 +36,12 @@ void make_room_for(const std::vector<SeatIndex>& aisles, PlanDraft& draft) {
 
 }  // namespace
 
-tl::unexpected<std::string> error_in_line(std::size_t line, const std::string& cause) {
-  return tl::unexpected{"Line " + std::to_string(line) + ": " + cause};
+tl::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause) {
+  return tl::unexpected{phrase("Line {0}: {1}", line, cause)};
 }
 
-tl::unexpected<std::string> too_many_seats(std::size_t line) {
-  return error_in_line(line,
-                       "a show can have at most " + std::to_string(Show::places_max) + " seats");
+tl::unexpected<Phrase> too_many_seats(std::size_t line) {
+  return error_in_line(line, phrase("a show can have at most {0} seats", Show::places_max));
 }
 
 // Folding is slow for some letters, and a file repeats a few names in every line.
@@ -72,15 +71,17 @@ SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std:
                    [&](const auto& category) { return key_for(category.name) == key; });
   const bool is_new = known == rules_.categories.end();
   if (is_new && !entry.price && !rules_.allows_unpriced)
-    return error_in_line(entry.line, "the show has no category " + quoted_cell(name) +
-                                         ": add it with a price first");
+    return error_in_line(
+        entry.line,
+        phrase("the show has no category {0}: add it with a price first", quoted_cell(name)));
   if (!is_new && !may_have_seats(*known))
-    return error_in_line(entry.line,
-                         "category " + quoted_cell(name) +
-                             " cannot have seats, because it has a capacity or shares one");
+    return error_in_line(
+        entry.line,
+        phrase("category {0} cannot have seats, because it has a capacity or shares one",
+               quoted_cell(name)));
   if (groups_.size() == Show::categories_max)
-    return error_in_line(entry.line, "a show can have at most " +
-                                         std::to_string(Show::categories_max) + " categories");
+    return error_in_line(entry.line,
+                         phrase("a show can have at most {0} categories", Show::categories_max));
   groups_.push_back({is_new ? name : known->name, 0, entry.price});
   group_lines_.push_back(entry.line);
   return group_numbers_[key] = static_cast<std::uint32_t>(groups_.size() - 1);
@@ -88,10 +89,11 @@ SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std:
 
 SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string name) {
   if (name.empty() && !entry.price)
-    return error_in_line(entry.line, "the seat has neither a category nor a price");
+    return error_in_line(entry.line, phrase("the seat has neither a category nor a price"));
   if (name.empty()) name = name_for(*entry.price);
   if (name.empty())
-    return error_in_line(entry.line, "several categories have this price: name the category");
+    return error_in_line(entry.line,
+                         phrase("several categories have this price: name the category"));
   const auto found = group_numbers_.find(key_for(name));
   if (found == group_numbers_.end()) return add_group(entry, name);
 
@@ -101,9 +103,8 @@ SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string
     group_lines_[found->second] = entry.line;
   }
   if (entry.price && entry.price != group.price)
-    return error_in_line(entry.line, "category " + quoted_cell(name) +
-                                         " has another price in line " +
-                                         std::to_string(group_lines_[found->second]));
+    return error_in_line(entry.line, phrase("category {0} has another price in line {1}",
+                                            quoted_cell(name), group_lines_[found->second]));
   return found->second;
 }
 
@@ -133,12 +134,14 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   if (seat_lines_.size() == Show::places_max) return too_many_seats(entry.line);
   const auto section = read_label(entry.section), row = read_label(entry.row);
   const auto seat = read_label(entry.seat), category = read_label(entry.category);
-  if (!section) return error_in_line(entry.line, "the section " + section.error());
-  if (!row) return error_in_line(entry.line, "the row " + row.error());
-  if (!seat) return error_in_line(entry.line, "the seat " + seat.error());
-  if (!category) return error_in_line(entry.line, "the category " + category.error());
-  if (row->empty()) return error_in_line(entry.line, "the row is missing");
-  if (seat->empty()) return error_in_line(entry.line, "the seat number is missing");
+  if (!section)
+    return error_in_line(entry.line, phrase("{0} {1}", phrase("the section"), section.error()));
+  if (!row) return error_in_line(entry.line, phrase("{0} {1}", phrase("the row"), row.error()));
+  if (!seat) return error_in_line(entry.line, phrase("{0} {1}", phrase("the seat"), seat.error()));
+  if (!category)
+    return error_in_line(entry.line, phrase("{0} {1}", phrase("the category"), category.error()));
+  if (row->empty()) return error_in_line(entry.line, phrase("the row is missing"));
+  if (seat->empty()) return error_in_line(entry.line, phrase("the seat number is missing"));
   const bool has_no_group = is_unsold_category(*category) ||
                             (entry.kind == SeatKind::unsold && category->empty() && !entry.price);
   const SeatKind kind = has_no_group ? SeatKind::unsold : entry.kind;
@@ -150,7 +153,7 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
     draft_.has_y = entry.y.has_value();
   }
   if (draft_.counts_seats == entry.x.has_value() || draft_.has_y != entry.y.has_value())
-    return error_in_line(entry.line, "either every seat has a position, or none");
+    return error_in_line(entry.line, phrase("either every seat has a position, or none"));
 
   const auto [in_section, is_new_section] = section_numbers_.try_emplace(
       key_for(*section), static_cast<std::uint32_t>(draft_.sections.size()));
@@ -161,9 +164,8 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   const auto [first, is_new_seat] =
       seat_lines_.try_emplace(LabelIn{in_row->second, label_key(*seat)}, entry.line);
   if (!is_new_seat)
-    return error_in_line(entry.line, "seat " + quoted_cell(*seat) + " of row " + quoted_cell(*row) +
-                                         " is a duplicate of line " +
-                                         std::to_string(first->second));
+    return error_in_line(entry.line, phrase("seat {0} of row {1} is a duplicate of line {2}",
+                                            quoted_cell(*seat), quoted_cell(*row), first->second));
 
   auto& seats = draft_.rows[in_row->second].seats;
   const double next = seats.empty() ? 0 : seats.back().x + (entry.follows_aisle ? 2 : 1);
@@ -175,9 +177,9 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
 }
 
 SeatImport SeatCollector::finish() && {
-  if (seat_lines_.empty()) return tl::unexpected<std::string>{"The file has no seats"};
+  if (seat_lines_.empty()) return tl::unexpected<Phrase>{phrase("The file has no seats")};
   if (groups_.empty())
-    return tl::unexpected<std::string>{"The file has no seats that are for sale"};
+    return tl::unexpected<Phrase>{phrase("The file has no seats that are for sale")};
   groups_.front().seats += seats_without_group_;
   seat_lines_.clear();  // the plan can use its memory
   for (const auto& group : groups_) draft_.categories.push_back(group.category);
@@ -191,8 +193,8 @@ SeatImport SeatCollector::finish() && {
   const std::vector<SeatIndex>& aisles = rules_.aisles.is_all ? gaps : rules_.aisles.gaps;
   for (const SeatIndex aisle : aisles)
     if (!std::binary_search(gaps.begin(), gaps.end(), aisle))
-      return tl::unexpected{"The file has no warning with the ID " + std::to_string(aisle) +
-                            ": preview it again"};
+      return tl::unexpected{
+          phrase("The file has no warning with the ID {0}: preview it again", aisle)};
   for (const SeatIndex gap : gaps)
     if (!std::binary_search(aisles.begin(), aisles.end(), gap) &&
         ++imported.gap_count <= ImportedSeats::gaps_listed_max)

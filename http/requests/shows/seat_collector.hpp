@@ -13,10 +13,10 @@
 
 namespace usher::http {
 
-using ImportStep = tl::expected<void, std::string>;
+using ImportStep = tl::expected<void, Phrase>;
 
-[[nodiscard]] tl::unexpected<std::string> error_in_line(std::size_t line, const std::string& cause);
-[[nodiscard]] tl::unexpected<std::string> too_many_seats(std::size_t line);
+[[nodiscard]] tl::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause);
+[[nodiscard]] tl::unexpected<Phrase> too_many_seats(std::size_t line);
 
 struct SeatEntry {
   std::size_t line = 0;
@@ -41,7 +41,7 @@ class SeatCollector {
 
  private:
   using LabelIn = std::pair<std::uint32_t, std::string>;  // a section or a row; in lower case
-  using Group = tl::expected<std::uint32_t, std::string>;
+  using Group = tl::expected<std::uint32_t, Phrase>;
 
   [[nodiscard]] Group group_of(const SeatEntry& entry, std::string name);
   [[nodiscard]] Group add_group(const SeatEntry& entry, const std::string& name);

@@ -175,16 +175,17 @@ std::size_t SeatHeader::field_count() const {
          static_cast<std::size_t>(std::count(places_.begin(), places_.end(), std::nullopt));
 }
 
-std::string SeatHeader::fault() const {
-  if (missing_) return "the header has no column " + quoted_cell(*missing_);
+Phrase SeatHeader::fault() const {
+  if (missing_) return phrase("the header has no column {0}", quoted_cell(*missing_));
   if (!has(SeatField::row) && !has(SeatField::seat))
-    return "expected a header with the columns section, row, seat, and category or price";
-  if (!has(SeatField::row)) return "the header has no column row: rename or map one";
-  if (!has(SeatField::seat)) return "the header has no column seat: rename or map one";
+    return phrase("expected a header with the columns section, row, seat, and category or price");
+  if (!has(SeatField::row)) return phrase("the header has no column row: rename or map one");
+  if (!has(SeatField::seat)) return phrase("the header has no column seat: rename or map one");
   if (!seat_columns::has_required(places_))
-    return "the header needs a column category or price: rename or map one";
+    return phrase("the header needs a column category or price: rename or map one");
   if (repeated_)
-    return "two columns have the meaning of " + quoted_cell(*repeated_) + ": rename or map one";
+    return phrase("two columns have the meaning of {0}: rename or map one",
+                  quoted_cell(*repeated_));
   return {};
 }
 

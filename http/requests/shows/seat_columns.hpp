@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/phrase.hpp"
+
 namespace usher::http {
 
 // `kind` is read only from a column that the seller maps, so that no existing file changes.
@@ -41,7 +43,7 @@ class SeatHeader {
   SeatHeader(const std::vector<std::string>& cells, const ColumnMapping& mapping);
 
   // Why seats cannot be read with this header. Empty if they can.
-  [[nodiscard]] std::string fault() const;
+  [[nodiscard]] Phrase fault() const;
   // Whether it has every required and every mapped column. It may still have a fault.
   [[nodiscard]] bool is_complete() const;
   [[nodiscard]] bool needs_aliases() const { return needs_aliases_; }

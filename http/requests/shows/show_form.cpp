@@ -18,41 +18,40 @@ enum class FormOf { show, date, copy, production };
 
 class ShowFormReader : FormReader {
  public:
-  ShowFormReader(const JsonNode& body, const ValidationLimits& limits, FormOf kind)
+  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind)
       : FormReader(body, code::invalid_show), limits_(limits), kind_(kind) {}
 
   Validated<ShowForm> read(ShowForm form) && {
     Show::Details& show = form.details;
-    read_line({"title", "Title"}, limits_.title_length_max, show.title);
-    read_line({"venue", "Venue"}, ShowForm::name_length_max, show.venue);
-    read_line({"organizer", "Organizer"}, ShowForm::name_length_max, show.organizer, false);
+    read_line({"title", phrase("Title")}, limits_.title_length_max, show.title);
+    read_line({"venue", phrase("Venue")}, ShowForm::name_length_max, show.venue);
+    read_line({"organizer", phrase("Organizer")}, ShowForm::name_length_max, show.organizer, false);
     read_address(show);
-    read_lines({"description", "Description"}, ShowForm::description_length_max, show.description);
+    read_lines({"description", phrase("Description")}, ShowForm::description_length_max,
+               show.description);
     kind_ == FormOf::production ? read_relative_times(show) : read_times(show);
     read_sale_rules(show);
     read_tax(show);
     read_fee(show);
     if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(limits_);
-    if (const JsonNode* list = body_.find("categories"))
+    if (const auto list = body_.find("categories"))
       form.categories = categories(*list, form.categories);
     form.renames = std::move(renames_);
     return finish(std::move(form));
   }
 
  private:
-  using Kind = JsonNode::Kind;
-
   void read_address(Show::Details& show) {
     std::string address = show.address.value_or("");
-    read_line({"address", "Address"}, ShowForm::name_length_max, address, false);
+    read_line({"address", phrase("Address")}, ShowForm::name_length_max, address, false);
     show.address.reset();
     if (!address.empty()) show.address = address;
   }
 
   void read_tax(Show::Details& show) {
     bool is_included = !show.tax || !show.tax->is_added;
-    read_flag({"taxIncluded", "TaxIncluded"}, body_.find("taxIncluded"), is_included);
-    if (const JsonNode* node = body_.find("taxRate")) {
+    read_flag({"taxIncluded", phrase("TaxIncluded")}, body_.find("taxIncluded"), is_included);
+    if (const auto node = body_.find("taxRate")) {
       show.tax.reset();
       if (is_blank(*node)) return;
       std::string text{trimmed(node->text, " %")};
@@ -60,8 +59,9 @@ class ShowFormReader : FormReader {
       const auto rate =
           static_cast<std::uint64_t>(parse_money(text, Currency{{}, 3}).value_or(Money{-1}).minor);
       if (rate > whole_tax_rate)
-        return complain({"taxRate", "The tax rate"},
-                        "must be a percentage from 0 to 100 with at most 3 decimals, such as 7");
+        return complain(
+            {"taxRate", phrase("The tax rate")},
+            phrase("must be a percentage from 0 to 100 with at most 3 decimals, such as 7"));
       show.tax = SalesTax{rate};
     }
     if (show.tax) show.tax->is_added = !is_included;
@@ -70,8 +70,8 @@ class ShowFormReader : FormReader {
   void read_fee(Show::Details& show) {
     BookingFee fee = show.fee.value_or(BookingFee{});
     bool is_included = !fee.is_added;
-    read_amount({"bookingFee", "The booking fee"}, limits_, fee.amount);
-    read_flag({"feeIncluded", "FeeIncluded"}, body_.find("feeIncluded"), is_included);
+    read_amount({"bookingFee", phrase("The booking fee")}, limits_, fee.amount);
+    read_flag({"feeIncluded", phrase("FeeIncluded")}, body_.find("feeIncluded"), is_included);
     show.fee.reset();
     if (fee.amount != Money{}) show.fee = BookingFee{fee.amount, !is_included};
   }
@@ -79,7 +79,8 @@ class ShowFormReader : FormReader {
   bool read_time_zone(Show::Details& show) {
     if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
     if (is_time_zone(show.time_zone)) return true;
-    complain({"timeZone", "Time zone"}, "must be an IANA name such as Europe/Berlin");
+    complain({"timeZone", phrase("Time zone")},
+             phrase("must be an IANA name such as Europe/Berlin"));
     return false;
   }
 
@@ -87,30 +88,31 @@ class ShowFormReader : FormReader {
     const std::string old_zone = show.time_zone;
     if (!read_time_zone(show)) return;
     if (!old_zone.empty() && show.time_zone != old_zone)
-      complain({"timeZone", "Time zone"}, "cannot be changed for a whole production");
+      complain({"timeZone", phrase("Time zone")},
+               phrase("cannot be changed for a whole production"));
     show.starts_at = Production::model_start;
     const auto relative = [&](const Field& field, int direction, std::optional<TimeMs> known) {
-      const JsonNode* node = body_.find(field.name);
+      const auto node = body_.find(field.name);
       if (!node) return known;
       const auto minutes =
           whole(*node, field, direction > 0 ? 1 : 0, ShowForm::relative_minutes_max);
       if (!minutes) return std::optional<TimeMs>{};
       return std::optional{show.starts_at + direction * static_cast<DurationMs>(*minutes) * 60'000};
     };
-    show.doors_at = relative({"doorsMinutesBefore", "The door time"}, -1, show.doors_at);
-    show.ends_at = relative({"durationMinutes", "The duration"}, 1, show.ends_at);
-    show.sale_closes_at =
-        relative({"saleClosesMinutesBefore", "The end of the sale"}, -1, show.sale_closes_at);
+    show.doors_at = relative({"doorsMinutesBefore", phrase("The door time")}, -1, show.doors_at);
+    show.ends_at = relative({"durationMinutes", phrase("The duration")}, 1, show.ends_at);
+    show.sale_closes_at = relative({"saleClosesMinutesBefore", phrase("The end of the sale")}, -1,
+                                   show.sale_closes_at);
     for (const char* name : {"startsAt", "doorsAt", "endsAt", "saleClosesAt"})
       if (body_.find(name))
-        complain({name, name},
-                 "belongs to one date. A production has dates, doorsMinutesBefore, "
-                 "durationMinutes and saleClosesMinutesBefore");
-    const JsonNode* opens = body_.find("saleOpensAt");
+        complain({name, phrase("{0}", name)},
+                 phrase("belongs to one date. A production has dates, doorsMinutesBefore, "
+                        "durationMinutes and saleClosesMinutesBefore"));
+    const auto opens = body_.find("saleOpensAt");
     if (opens) show.sale_opens_at.reset();
     if (!opens || is_blank(*opens)) return;
     const auto parsed = parse_local_time(opens->text, show.time_zone);
-    if (!parsed) return complain({"saleOpensAt", "The start of the sale"}, parsed.error());
+    if (!parsed) return complain({"saleOpensAt", phrase("The start of the sale")}, parsed.error());
     show.sale_opens_at = *parsed;
   }
 
@@ -119,9 +121,9 @@ class ShowFormReader : FormReader {
     if (!read_time_zone(show)) return;
     const auto time = [&](const Field& field, std::optional<TimeMs> known,
                           bool is_required) -> std::optional<TimeMs> {
-      const JsonNode* node = body_.find(field.name);
+      const auto node = body_.find(field.name);
       if (node ? is_blank(*node) : !known) {
-        if (is_required) complain(field, "is required");
+        if (is_required) complain(field, phrase("is required"));
         return std::nullopt;
       }
       const auto parsed =
@@ -131,21 +133,21 @@ class ShowFormReader : FormReader {
     };
     const auto old_start = old_zone.empty() ? std::nullopt : std::optional{show.starts_at};
     const Occasion old = show.occasion();
-    show.starts_at =
-        time({"startsAt", "The start"}, kind_ == FormOf::copy ? std::nullopt : old_start, true)
-            .value_or(0);
+    show.starts_at = time({"startsAt", phrase("The start")},
+                          kind_ == FormOf::copy ? std::nullopt : old_start, true)
+                         .value_or(0);
     // Unless the edit names them, the doors and the end move with the start.
     const auto moving = [&](const Field& field, std::optional<TimeMs> before) {
       if (body_.find(field.name)) return time(field, std::nullopt, false);
       return before ? std::optional{*before + show.starts_at - old.starts_at} : std::nullopt;
     };
-    show.doors_at = moving({"doorsAt", "The door time"}, old.doors_at);
+    show.doors_at = moving({"doorsAt", phrase("The door time")}, old.doors_at);
     // A client may send back the default end that it has read.
     const bool keeps_default_end = old_start && !old.ends_at &&
                                    body_.text_of("endsAt") == local_time_text(old.end(), old_zone);
-    if (!keeps_default_end) show.ends_at = moving({"endsAt", "The end"}, old.ends_at);
-    const Field opens{"saleOpensAt", "The start of the sale"};
-    const Field closes{"saleClosesAt", "The end of the sale"};
+    if (!keeps_default_end) show.ends_at = moving({"endsAt", phrase("The end")}, old.ends_at);
+    const Field opens{"saleOpensAt", phrase("The start of the sale")};
+    const Field closes{"saleClosesAt", phrase("The end of the sale")};
     show.sale_opens_at = kind_ == FormOf::copy ? moving(opens, show.sale_opens_at)
                                                : time(opens, show.sale_opens_at, false);
     show.sale_closes_at = kind_ == FormOf::show ? time(closes, show.sale_closes_at, false)
@@ -154,39 +156,47 @@ class ShowFormReader : FormReader {
 
   void read_sale_rules(Show::Details& show) {
     bool needs_account = show.needs_account.has_value();
-    read_flag({"needsAccount", "NeedsAccount"}, body_.find("needsAccount"), needs_account);
+    read_flag({"needsAccount", phrase("NeedsAccount")}, body_.find("needsAccount"), needs_account);
     show.needs_account.reset();
     if (needs_account) show.needs_account = true;
-    if (const JsonNode* node = body_.find("limitPerBuyer"))
+    if (const auto node = body_.find("limitPerBuyer"))
       show.limit_per_buyer =
-          whole(*node, {node->key, "The limit per buyer"}, 1, Show::places_max).value_or(0);
-    if (const JsonNode* node = body_.find("waitingRoom")) {
-      if (node->kind == Kind::boolean)
+          whole(*node, {"limitPerBuyer", phrase("The limit per buyer")}, 1, Show::places_max)
+              .value_or(0);
+    if (const auto node = body_.find("waitingRoom")) {
+      if (node->is_boolean())
         show.waiting_room = node->text == "true" ? ShowForm::waiting_room_default : 0;
       else
         show.waiting_room =
-            whole(*node, {node->key, "The number of shoppers"}, 0, Show::places_max).value_or(0);
+            whole(*node, {"waitingRoom", phrase("The number of shoppers")}, 0, Show::places_max)
+                .value_or(0);
     }
-    if (const JsonNode* node = body_.find("offerMinutes")) {
+    if (const auto node = body_.find("offerMinutes")) {
       const auto minutes =
-          whole(*node, {node->key, "The offer time"}, 1, ShowForm::offer_minutes_max);
+          whole(*node, {"offerMinutes", phrase("The offer time")}, 1, ShowForm::offer_minutes_max);
       show.offer_ms =
           minutes ? static_cast<DurationMs>(*minutes) * 60'000 : Show::Details{}.offer_ms;
     }
-    if (const JsonNode* node = body_.find("resaleCapPercent"))
-      show.resale_cap_percent =
-          whole(*node, {node->key, "The resale cap"}, 0, ShowForm::resale_cap_percent_max);
+    if (const auto node = body_.find("resaleCapPercent"))
+      show.resale_cap_percent = whole(*node, {"resaleCapPercent", phrase("The resale cap")}, 0,
+                                      ShowForm::resale_cap_percent_max);
   }
 
   // A client that does not know of hidden categories must not reveal one.
-  Show::Category category(const JsonNode& node, std::size_t index,
+  Show::Category category(const JsonValue& node, std::size_t index,
                           const std::vector<Show::Category>& before) {
     const auto field = [index](const std::string& name) {
+      Phrase subject = phrase("The {0}", name);
+      if (name == "name") subject = phrase("The name");
+      if (name == "price") subject = phrase("The price");
+      if (name == "capacity") subject = phrase("The capacity");
+
       return Field{"categories[" + std::to_string(index) + "]." + name,
-                   "The " + name + " of category " + std::to_string(index + 1)};
+                   phrase("{0} of category {1}", subject, index + 1)};
     };
     const auto name = read_label(node.text_of("name"));
-    if (!name || name->empty()) complain(field("name"), name ? "is required" : name.error());
+    if (!name || name->empty())
+      complain(field("name"), name ? phrase("is required") : name.error());
     const auto price = read_show_price(node.text_of("price"), limits_);
     if (!price) complain(field("price"), price.error());
     const auto shares = read_label(node.text_of("sharesWith"));
@@ -194,7 +204,7 @@ class ShowFormReader : FormReader {
     const auto former = read_label(node.text_of("formerName"));
     if (!former) complain(field("formerName"), former.error());
     if (former && name && !former->empty()) renames_.push_back({*former, *name});
-    const JsonNode* capacity = node.find("capacity");
+    const auto capacity = node.find("capacity");
     const std::string old_name = former.value_or("").empty() ? name.value_or("") : *former;
     const auto old = Show::CategoryIndex{before}.find(old_name);
     bool is_hidden = old && before[*old].is_hidden;
@@ -204,15 +214,15 @@ class ShowFormReader : FormReader {
             shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
   }
 
-  std::vector<Show::Category> categories(const JsonNode& list,
+  std::vector<Show::Category> categories(const JsonValue& list,
                                          const std::vector<Show::Category>& before) {
     std::vector<Show::Category> result;
-    if (list.kind != Kind::array || list.children.size() > Show::categories_max)
-      complain({"categories", "Categories"},
-               "must be a list of at most " + std::to_string(Show::categories_max));
+    const auto nodes = list.children();
+    if (!list.is_array() || nodes.size() > Show::categories_max)
+      complain({"categories", phrase("Categories")},
+               phrase("must be a list of at most {0}", Show::categories_max));
     else
-      for (const JsonNode& node : list.children)
-        result.push_back(category(node, result.size(), before));
+      for (const JsonValue& node : nodes) result.push_back(category(node, result.size(), before));
     return result;
   }
 
@@ -221,46 +231,45 @@ class ShowFormReader : FormReader {
   std::vector<Show::Rename> renames_;
 };
 
-Validated<ShowForm> read_form(const JsonNode& body, const Show::State* current,
+Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,
                               const ValidationLimits& limits, FormOf kind) {
   return ShowFormReader{body, limits, kind}.read(
       current ? ShowForm{current->details, current->categories} : ShowForm{});
 }
 
 // The error continues a sentence that begins with the date's number.
-tl::expected<TimeMs, std::string> read_date(const JsonNode& node, const Show::Details& model,
-                                            TimeMs now) {
+tl::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Details& model,
+                                       TimeMs now) {
   auto start = parse_local_time(node.text, model.time_zone);
   if (!start) return start;
   const TimeMs closes_at = model.moved_to(*start).sale_closes_at.value_or(*start);
-  if (*start >= Production::model_start) return tl::unexpected<std::string>{"is too far ahead"};
-  if (closes_at <= now) return tl::unexpected<std::string>{"is in the past, or too soon to sell"};
+  if (*start >= Production::model_start) return tl::unexpected<Phrase>{phrase("is too far ahead")};
+  if (closes_at <= now)
+    return tl::unexpected<Phrase>{phrase("is in the past, or too soon to sell")};
   if (model.sale_opens_at >= closes_at)
-    return tl::unexpected<std::string>{"is before the start of the sale"};
+    return tl::unexpected<Phrase>{phrase("is before the start of the sale")};
   return start;
 }
 
-Validated<std::vector<TimeMs>> dates_in(const JsonNode& body, const Show::Details& model,
+Validated<std::vector<TimeMs>> dates_in(const JsonValue& body, const Show::Details& model,
                                         TimeMs now) {
-  const JsonNode* list = body.find("dates");
-  if (!list || list->kind != JsonNode::Kind::array || list->children.empty() ||
-      list->children.size() > Production::dates_max)
-    return tl::unexpected{Complaints{
-        {code::invalid_show,
-         "Dates must be a list of 1 to " + std::to_string(Production::dates_max) + " start times",
-         "dates"}}};
+  const auto list = body.list_of("dates");
+  if (list.empty() || list.size() > Production::dates_max)
+    return tl::unexpected{Complaints{complaint_of(
+        code::invalid_show,
+        phrase("Dates must be a list of 1 to {0} start times", Production::dates_max), "dates")}};
   std::vector<TimeMs> dates;
   Complaints complaints;
-  for (std::size_t i = 0; i < list->children.size(); ++i) {
-    auto start = read_date(list->children[i], model, now);
+  for (std::size_t i = 0; i < list.size(); ++i) {
+    auto start = read_date(list[i], model, now);
     if (start && std::ranges::count(dates, *start) > 0)
-      start = tl::unexpected<std::string>{"appears twice"};
+      start = tl::unexpected<Phrase>{phrase("appears twice")};
     if (start)
       dates.push_back(*start);
     else
-      complaints.push_back({code::invalid_show,
-                            "Date " + std::to_string(i + 1) + ' ' + start.error(),
-                            "dates[" + std::to_string(i) + ']'});
+      complaints.push_back(complaint_of(code::invalid_show,
+                                        phrase("Date {0} {1}", i + 1, start.error()),
+                                        "dates[" + std::to_string(i) + ']'));
   }
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return dates;
@@ -278,41 +287,34 @@ Show::Edit ShowForm::edit_by(const UserId& seller) const {
   return edit;
 }
 
-Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
+Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
                                    const ValidationLimits& limits) {
   const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
-  return form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
-    return read_form(body, current, limits, kind);
-  });
+  return read_form(body, current, limits, kind);
 }
 
-Validated<ShowForm> read_copy_form(std::string_view json, const Show::State& source,
+Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
                                    const ValidationLimits& limits) {
-  auto form = form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
-    return read_form(body, &source, limits, FormOf::copy);
-  });
+  auto form = read_form(body, &source, limits, FormOf::copy);
   if (!form || std::ranges::is_permutation(form->categories, source.categories)) return form;
   return tl::unexpected{Complaints{
-      {code::invalid_show, "A copy has the same categories. Edit it afterwards", "categories"}}};
+      complaint_of(code::invalid_show, phrase("A copy has the same categories. Edit it afterwards"),
+                   "categories")}};
 }
 
-Validated<ShowForm> read_production_form(std::string_view json, const Show::State* model,
+Validated<ShowForm> read_production_form(const JsonValue& body, const Show::State* model,
                                          const ValidationLimits& limits, TimeMs now) {
-  const auto body = form_body(json, code::invalid_show);
-  if (!body) return tl::unexpected{body.error()};
-  auto form = read_form(*body, model, limits, FormOf::production);
+  auto form = read_form(body, model, limits, FormOf::production);
   if (!form || model) return form;
-  auto dates = dates_in(*body, form->details, now);
+  auto dates = dates_in(body, form->details, now);
   if (!dates) return tl::unexpected{std::move(dates.error())};
   form->dates = *std::move(dates);
   return form;
 }
 
-Validated<std::vector<TimeMs>> read_dates(std::string_view json, const Show::Details& model,
+Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Details& model,
                                           TimeMs now) {
-  return form_body(json, code::invalid_show).and_then([&](const JsonNode& body) {
-    return dates_in(body, model, now);
-  });
+  return dates_in(body, model, now);
 }
 
 }  // namespace usher::http

@@ -29,17 +29,17 @@ struct ShowForm {
 [[nodiscard]] PriceGrid price_grid(const ValidationLimits& limits);
 
 // In an edit, absent fields keep their values from `current`, and times keep their local reading.
-[[nodiscard]] Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
+[[nodiscard]] Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
                                                  const ValidationLimits& limits);
 // As an edit of `source` that needs a new start. The sale's times move with it.
-[[nodiscard]] Validated<ShowForm> read_copy_form(std::string_view json, const Show::State& source,
+[[nodiscard]] Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
                                                  const ValidationLimits& limits);
 // Its times are minutes before or after each date's start. Only a new one has `dates`.
-[[nodiscard]] Validated<ShowForm> read_production_form(std::string_view json,
+[[nodiscard]] Validated<ShowForm> read_production_form(const JsonValue& body,
                                                        const Show::State* model,
                                                        const ValidationLimits& limits, TimeMs now);
 // The field `dates`, for a production with these details.
-[[nodiscard]] Validated<std::vector<TimeMs>> read_dates(std::string_view json,
+[[nodiscard]] Validated<std::vector<TimeMs>> read_dates(const JsonValue& body,
                                                         const Show::Details& model, TimeMs now);
 
 }  // namespace usher::http

@@ -64,37 +64,26 @@ Task<Seen<Account>> update_account(Context& context, AccountRow account, Account
       context.market.accounts.ask(account.id, std::move(command), context.ask_options()));
 }
 
-JsonBody as_credentials(const JsonBody& body, std::string_view field) {
-  JsonBody credentials;
-  credentials.fields.emplace_back("email",
-                                  JsonField{JsonField::Kind::string, "unused@example.com"});
-  if (const JsonField* password = body.find(field))
-    credentials.fields.emplace_back("password", *password);
+JsonDocument as_credentials(const JsonValue& body, std::string_view field) {
+  JsonDocument credentials;
+  credentials.open(JsonValue::Kind::object, {});
+  credentials.add(JsonValue::Kind::string, "email", "unused@example.com");
+  if (const auto password = body.find(field))
+    credentials.add(password->kind, "password", password->text);
+  credentials.close();
   return credentials;
 }
 
-RouteTask<> require_password(Context& context, const Request& request, const JsonBody& body,
+RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
                              std::string field, AccountRow account) {
   if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
     co_return tl::unexpected{too_many_requests(*wait_s)};
-  const auto typed = validate_sign_in(as_credentials(body, field));
+  const auto typed = validate_sign_in(as_credentials(body, field).root());
   if (!typed)
     co_return tl::unexpected{
-        field_error(typed.error().front().code, typed.error().front().message, field)};
+        field_error(typed.error().front().code, typed.error().front().phrase, field)};
   co_return co_await refuse_wrong_password(context, request, address_of(account),
                                            account.state.password_hash, *typed, field);
-}
-
-tl::expected<JsonBody, BodyError> customer_body(const Context& context, const Request& request) {
-  static constexpr std::array<std::string_view, 7> names = {
-      "email", "password", "currentPassword", "token", "reason", "query", "language"};
-  BodyRules rules = context.options.body;
-  rules.names = names;
-  return parse_body(request, rules);
-}
-
-Response field_error(ErrorCode code, std::string message, std::string field) {
-  return problem(Complaints{Complaint{code, std::move(message), std::move(field)}});
 }
 
 void write_account_fields(JsonWriter& json, const Account::State& account) {
@@ -106,13 +95,15 @@ void write_account_fields(JsonWriter& json, const Account::State& account) {
 }
 
 Response mail_is_off() {
-  return error_response(409, code::mail_disabled, "This shop sends no mail. Contact its operator");
+  return error_response(409, code::mail_disabled,
+                        phrase("This shop sends no mail. Contact its operator"));
 }
 
 Response link_is_invalid() {
-  return field_error(code::invalid_link,
-                     "This link is incomplete, has expired or was already used. Request a new one",
-                     "token");
+  return field_error(
+      code::invalid_link,
+      phrase("This link is incomplete, has expired or was already used. Request a new one"),
+      "token");
 }
 
 }  // namespace usher::http

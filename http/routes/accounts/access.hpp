@@ -24,14 +24,11 @@ RouteTask<AccountRow> own_account(Context& context, const Request& request);
 Task<Seen<Account>> update_account(Context& context, AccountRow account, Account::Change change,
                                    std::string new_hash = {});
 // 400 or 429 unless the body's `field` is the account's password.
-RouteTask<> require_password(Context& context, const Request& request, const JsonBody& body,
+RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
                              std::string field, AccountRow account);
 
 // The body's `field` in the form that the sign-up and sign-in validators take.
-[[nodiscard]] JsonBody as_credentials(const JsonBody& body, std::string_view field);
-[[nodiscard]] tl::expected<JsonBody, BodyError> customer_body(const Context& context,
-                                                              const Request& request);
-[[nodiscard]] Response field_error(ErrorCode code, std::string message, std::string field);
+[[nodiscard]] JsonDocument as_credentials(const JsonValue& body, std::string_view field);
 void write_account_fields(JsonWriter& json, const Account::State& account);
 
 // Records an operator's action with the request's `reason`; otherwise 400, 401 or 503.

@@ -13,6 +13,7 @@
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/accounts/users.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/views/problem.hpp"
 
@@ -36,10 +37,9 @@ Task<Seen<Mail>> mail_links(Invocation call, MailId id, Account::State account, 
 }
 
 // POST /api/users/address {email, password}  ->  202 | 400 | 401 | 409 | 429 | 503
-Reply request_change(Context& context, const Request& request) {
-  const auto body = co_await customer_body(context, request);
-  const auto account = co_await own_account(context, request);
-  const auto email = co_await read_email(request.body);
+Reply request_change(Context& context, const Request& request, const JsonValue& body,
+                     const AccountRow& account) {
+  const auto email = co_await read_email(body);
   if (!context.options.sends_mail()) co_return mail_is_off();
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   if (!account.state.can_change_address())
@@ -49,7 +49,7 @@ Reply request_change(Context& context, const Request& request) {
           context.buyers_mails.refuse(account.state.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
   const auto other = co_await attempt(account_by_address(context, email));
-  if (other) co_return field_error(code::email_in_use, "Email in use", "email");
+  if (other) co_return field_error(code::email_in_use, phrase("Email in use"), "email");
   if (!is(other.error(), Rejection::not_found)) co_return problem(other.error());
   const auto claimed = co_await attempt_of(context, request);
   co_await mail_links(context.call_by({}), MailId{claimed.id}, account.state, email);
@@ -58,10 +58,9 @@ Reply request_change(Context& context, const Request& request) {
 
 // POST /api/users/address/complete {token, password}  ->  200 | 400 | 403 | 409 | 429 | 503
 // With the password, a link that went to a mistyped address does not give the account away.
-Reply complete_change(Context& context, const Request& request) {
-  const auto body = co_await customer_body(context, request);
+Reply complete_change(Context& context, const Request& request, const JsonValue& body) {
   const auto link = read_link_token(context.options.auth.key, MailKind::change_address,
-                                    body.text("token").value_or(""), context.market.now());
+                                    body.as_text("token").value_or(""), context.market.now());
   if (!link) co_return link_is_invalid();
   const auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
@@ -82,12 +81,11 @@ Reply complete_change(Context& context, const Request& request) {
 }
 
 // PUT /api/users/language {language}  ->  204 | 400 | 401 | 503
-Reply put_language(Context& context, const Request& request) {
-  const auto body = co_await customer_body(context, request);
-  const auto account = co_await own_account(context, request);
-  const Language language{body.text("language").value_or("")};
+Reply put_language(Context& context, const Request&, const JsonValue& body,
+                   const AccountRow& account) {
+  const Language language{body.as_text("language").value_or("")};
   if (language.tag().empty())
-    co_return field_error(code::invalid_parameter, "The shop does not have this language",
+    co_return field_error(code::invalid_parameter, phrase("The shop does not have this language"),
                           "language");
   const Account::Command command = Account::SetLanguage{language.tag()};
   co_await context.market.accounts.ask(account.id, command, context.ask_options());
@@ -99,9 +97,9 @@ Reply put_language(Context& context, const Request& request) {
 
 void add_address_routes(Routes& routes) {
   using namespace address_routes;
-  routes.on("POST", "/api/users/address", request_change)
-      .on("POST", "/api/users/address/complete", complete_change, harmless_repeats)
-      .on("PUT", "/api/users/language", put_language);
+  routes.on("POST", "/api/users/address", {request_change, form_body, own_account})
+      .on("POST", "/api/users/address/complete", {complete_change, json_body}, harmless_repeats)
+      .on("PUT", "/api/users/language", {put_language, json_body, own_account});
 }
 
 }  // namespace usher::http

@@ -20,6 +20,7 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
@@ -121,11 +122,8 @@ MadeOnce sign_up_once(const Context& context, const Request& request,
 }
 
 // POST /api/users/signup {email, password}  ->  201 | 400 | 422 | 429 | 503
-Reply sign_up(Context& context, const Request& request) {
+Reply sign_up(Context& context, const Request& request, const JsonValue& body) {
   Market& market = context.market;
-  if (const auto wait_s = context.sign_ups.refuse(request.client, market.now()))
-    co_return too_many_requests(*wait_s);
-  const auto body = co_await parse_body(request, context.options.body);
   const auto credentials = co_await validate_sign_up(body, context.options.validation);
   const auto key = co_await key_where(context.options.keys_on_every_write, request,
                                       context.options.idempotency_key_length_max);
@@ -172,11 +170,8 @@ RouteTask<Email> sign_in_name(Context& context, const Credentials& credentials) 
 }
 
 // POST /api/users/signin {email, password}  ->  200 | 400 | 429 | 503
-Reply sign_in(Context& context, const Request& request) {
+Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
   Market& market = context.market;
-  if (const auto wait_s = context.sign_ins.refuse(request.client, market.now()))
-    co_return too_many_requests(*wait_s);
-  const auto body = co_await parse_body(request, context.options.body);
   const auto credentials = co_await validate_sign_in(body);
 
   const auto name = co_await sign_in_name(context, credentials);
@@ -201,14 +196,13 @@ Reply sign_in(Context& context, const Request& request) {
           .start([](const auto&) {});
     co_return begin_session(context, 200, account->state);
   }
-  co_return error_response(400, code::invalid_credentials, "Invalid credentials");
+  co_return error_response(400, code::invalid_credentials, phrase("Invalid credentials"));
 }
 
 // POST /api/users/signout  ->  200 | 503
 // Ends all sessions of the account. When that could not be recorded the cookie stays, too: a client
 // that lost it could not try again.
-Reply sign_out(Context& context, const Request& request) {
-  auto session = co_await current_session(context, request);
+Reply sign_out(Context& context, const Request&, std::optional<Session>& session) {
   if (session) co_await end_sessions(context, *std::move(session));
   auto response = json_response(200, "{}");
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
@@ -216,8 +210,7 @@ Reply sign_out(Context& context, const Request& request) {
 }
 
 // GET /api/users/currentuser  ->  200 | 503
-Reply get_current_user(Context& context, const Request& request) {
-  const auto session = co_await current_session(context, request);
+Reply get_current_user(Context&, const Request&, const std::optional<Session>& session) {
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            json.begin_object();
                            json.key("currentUser").raw(current_user_json(session));
@@ -229,7 +222,7 @@ Reply get_current_user(Context& context, const Request& request) {
 
 Response account_blocked() {
   return error_response(403, code::account_blocked,
-                        "This account is blocked. Contact the operator of the shop");
+                        phrase("This account is blocked. Contact the operator of the shop"));
 }
 
 Response begin_session(const Context& context, int status, const Account::State& account) {
@@ -257,15 +250,16 @@ RouteTask<> refuse_wrong_password(Context& context, const Request& request, Emai
     if (verified) co_return {};
   }
   Complaints complaints;
-  complaints.push_back({code::invalid_credentials, "The password is wrong", std::move(field)});
+  complaints.push_back(
+      complaint_of(code::invalid_credentials, phrase("The password is wrong"), std::move(field)));
   co_return tl::unexpected{problem(std::move(complaints))};
 }
 
 void add_user_routes(Routes& routes) {
-  routes.on("POST", "/api/users/signup", sign_up, claims_key)
-      .on("POST", "/api/users/signin", sign_in, harmless_repeats)
-      .on("POST", "/api/users/signout", sign_out, harmless_repeats)
-      .on("GET", "/api/users/currentuser", get_current_user);
+  routes.on("POST", "/api/users/signup", {sign_up, sign_up_limit, json_body}, claims_key)
+      .on("POST", "/api/users/signin", {sign_in, sign_in_limit, json_body}, harmless_repeats)
+      .on("POST", "/api/users/signout", {sign_out, current_session}, harmless_repeats)
+      .on("GET", "/api/users/currentuser", {get_current_user, current_session});
 }
 
 }  // namespace usher::http

@@ -37,9 +37,9 @@ Task<Seen<TicketKeys>> signing_keys(Context& context) {
   return context.market.admission.keys().get(/*may_be_cached=*/true, context.deadline());
 }
 
-RouteTask<Seen<Account>> account_named_in(Context& context, const JsonBody& body) {
-  const std::string email = body.text("email").value_or("");
-  Complaints complaints{{code::invalid_email, "Email must be valid", "email"}};
+RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body) {
+  const std::string email = body.as_text("email").value_or("");
+  Complaints complaints{complaint_of(code::invalid_email, phrase("Email must be valid"), "email")};
   if (!is_email(email)) co_return tl::unexpected{problem(complaints)};
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
@@ -51,35 +51,26 @@ RouteTask<Seen<Account>> account_named_in(Context& context, const JsonBody& body
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{problem(account.error())};
   }
-  complaints[0] = {code::unknown_account, "No account has this email address", "email"};
+  complaints[0] =
+      complaint_of(code::unknown_account, phrase("No account has this email address"), "email");
   co_return tl::unexpected{problem(complaints)};
 }
 
 RouteTask<> outlast_admission_caches() { return pause_for(AdmissionService::lag_ms_max); }
 
-tl::expected<JsonBody, BodyError> parse_admission_body(const Context& context,
-                                                       const Request& request) {
-  static constexpr std::array<std::string_view, 10> names = {
-      "code",  "ticketId", "codeId", "showId", "scanId",
-      "ageMs", "device",   "email",  "price",  "label"};
-  BodyRules rules = context.options.body;
-  rules.names = names;
-  return parse_body(request, rules);
+Response invalid_admission_field(std::string field, const Phrase& rule) {
+  Phrase message = phrase("{0} must be {1}", field, rule);
+  return field_error(code::invalid_parameter, std::move(message), std::move(field));
 }
 
-Response invalid_admission_field(std::string field, std::string_view rule) {
-  std::string message = field + " must be " + std::string{rule};
-  return problem(Complaints{{code::invalid_parameter, std::move(message), std::move(field)}});
-}
-
-tl::expected<std::string, Response> door_label_in(const JsonBody& body, const std::string& field) {
+tl::expected<std::string, Response> door_label_in(const JsonValue& body, const std::string& field) {
   constexpr std::size_t label_length_max = 60;
-  const auto text = body.text(field);
+  const auto text = body.as_text(field);
   if (text && count_code_points(*text) <= label_length_max &&
       (text->empty() || !fault_of_line(*text)))
     return *text;
   return tl::unexpected{invalid_admission_field(
-      field, "one line of at most " + std::to_string(label_length_max) + " characters")};
+      field, phrase("one line of at most {0} characters", label_length_max))};
 }
 
 void add_admission_routes(Routes& routes) {

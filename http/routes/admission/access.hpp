@@ -22,15 +22,13 @@ RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request,
 Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached = true);
 Task<Seen<TicketKeys>> signing_keys(Context& context);
 // The active account with the body's `email`; otherwise 400 or 503.
-RouteTask<Seen<Account>> account_named_in(Context& context, const JsonBody& body);
+RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body);
 // Ends once no node can still use what it cached before the call.
 RouteTask<> outlast_admission_caches();
 
-[[nodiscard]] tl::expected<JsonBody, BodyError> parse_admission_body(const Context& context,
-                                                                     const Request& request);
-[[nodiscard]] Response invalid_admission_field(std::string field, std::string_view rule);
+[[nodiscard]] Response invalid_admission_field(std::string field, const Phrase& rule);
 // A name for a link or a device; empty if the field is absent.
-[[nodiscard]] tl::expected<std::string, Response> door_label_in(const JsonBody& body,
+[[nodiscard]] tl::expected<std::string, Response> door_label_in(const JsonValue& body,
                                                                 const std::string& field);
 
 template <class AnId>
@@ -38,14 +36,14 @@ tl::expected<std::optional<AnId>, Response> optional_id(std::optional<std::strin
                                                         const std::string& field) {
   if (!text) return std::optional<AnId>{};
   if (const auto id = AnId::parse(*text)) return id;
-  return tl::unexpected{invalid_admission_field(field, "24 hexadecimal digits")};
+  return tl::unexpected{invalid_admission_field(field, phrase("24 hexadecimal digits"))};
 }
 template <class AnId>
-tl::expected<std::optional<AnId>, Response> optional_id(const JsonBody& body,
+tl::expected<std::optional<AnId>, Response> optional_id(const JsonValue& body,
                                                         const std::string& field) {
-  const JsonField* found = body.find(field);
-  if (!found || found->kind == JsonField::Kind::null) return std::optional<AnId>{};
-  return optional_id<AnId>(std::string_view{found->text}, field);
+  const auto found = body.find(field);
+  if (!found || found->is_null()) return std::optional<AnId>{};
+  return optional_id<AnId>(found->text, field);
 }
 
 void add_pass_routes(Routes& routes);

@@ -12,9 +12,11 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/preconditions.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/admission_view.hpp"
@@ -34,7 +36,8 @@ RouteTask<StaffLink> link_of(Context& context, const Request& request) {
     auto link = co_await attempt(context.market.admission.staff_link(token, context.deadline()));
     if (link) co_return *std::move(link);
     if (!is(link.error(), Rejection::not_found)) co_return tl::unexpected{problem(link.error())};
-    co_return tl::unexpected{error_response(401, "This staff link is revoked or incomplete")};
+    co_return tl::unexpected{
+        error_response(401, phrase("This staff link is revoked or incomplete"))};
   }
   const auto seller = co_await seller_for(context, request, Action::admit);
   StaffLink link;
@@ -51,24 +54,24 @@ struct Attempt {
   bool has_scan_id = false;  // from the client
 };
 
-tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonBody& body) {
+tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonValue& body) {
   const auto id = optional_id<ScanId>(body, "scanId");
   if (!id) return tl::unexpected{id.error()};
   auto device = door_label_in(body, "device");
   if (!device) return tl::unexpected{device.error()};
   // An age instead of a time, because a scanner's clock may be wrong.
   DurationMs age = 0;
-  if (const JsonField* field = body.find("ageMs")) {
+  if (const auto field = body.find("ageMs")) {
     const char* end = field->text.data() + field->text.size();
     const auto read = std::from_chars(field->text.data(), end, age);
     if (read.ec != std::errc{} || read.ptr != end || age < 0)
-      return tl::unexpected{invalid_admission_field("ageMs", "a whole number, 0 or more")};
+      return tl::unexpected{invalid_admission_field("ageMs", phrase("a whole number, 0 or more"))};
   }
   return Ticket::Scan{*id ? **id : ScanId{context.market.ids.new_ticket_id().bytes()},
                       context.market.now() - std::min(age, scan_age_ms_max), *std::move(device)};
 }
 
-tl::expected<Attempt, Response> attempt_in(Context& context, const JsonBody& body,
+tl::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& body,
                                            const StaffLink& link) {
   auto scan = scan_in(context, body);
   if (!scan) return tl::unexpected{scan.error()};
@@ -83,38 +86,38 @@ tl::expected<Attempt, Response> attempt_in(Context& context, const JsonBody& bod
     if (!code_id) return tl::unexpected{code_id.error()};
     return Attempt{**ticket, std::nullopt, *code_id, std::move(staff), *std::move(scan)};
   }
-  const auto scanned = TicketCode::parse(body.text("code").value_or(""));
+  const auto scanned = TicketCode::parse(body.as_text("code").value_or(""));
   if (!scanned)
-    return tl::unexpected{problem(Complaints{
-        {code::code_malformed, "This is not a ticket code, or it is incomplete", "code"}})};
+    return tl::unexpected{field_error(
+        code::code_malformed, phrase("This is not a ticket code, or it is incomplete"), "code")};
   return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
 }
 
 RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
-  const auto body = co_await parse_admission_body(context, request);
+  const auto body = co_await json_body(context, request);
   const auto link = co_await link_of(context, request);
   auto attempt = co_await attempt_in(context, body, link);
-  attempt.has_scan_id = !body.text("scanId").value_or("").empty();
+  attempt.has_scan_id = !body.as_text("scanId").value_or("").empty();
   co_return attempt;
 }
 
 RouteTask<> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
   if (!key)
     co_return tl::unexpected{
-        error_response(400, code::code_foreign, "This shop did not issue this code")};
+        error_response(400, code::code_foreign, phrase("This shop did not issue this code"))};
   if (!scanned.is_signed_by(*key))
     co_return tl::unexpected{
-        error_response(400, code::code_forged, "The code's signature is not valid")};
+        error_response(400, code::code_forged, phrase("The code's signature is not valid"))};
   if (key->revoked)
-    co_return tl::unexpected{
-        error_response(410, code::code_key_revoked,
-                       "The code's signing key was revoked. The holder gets a new code by "
-                       "opening the ticket again")};
+    co_return tl::unexpected{error_response(410, code::code_key_revoked,
+                                            phrase("The code's signing key was revoked. The holder "
+                                                   "gets a new code by opening the ticket again"))};
   co_return {};
 }
 
 // A scan that comes after another one does not admit.
-Reply verdict(Context& context, TicketId id, const Ticket::State& ticket, bool admits) {
+Reply verdict(Context& context, const Request& request, TicketId id, const Ticket::State& ticket,
+              bool admits) {
   const auto keys = co_await attempt(ticket_keys(context));
   if (!keys) co_return problem(failed_with(Failure::unknown).value());
   std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
@@ -123,8 +126,11 @@ Reply verdict(Context& context, TicketId id, const Ticket::State& ticket, bool a
     json.begin_object();
     if (!admits) {
       json.key("errors").begin_array().begin_object();
-      json.field("message", "Already admitted at " + iso_time(ticket.admission.value().at));
-      json.field("code", code::already_admitted.text).end_object().end_array();
+      const auto used =
+          complaint_of(code::already_admitted,
+                       phrase("Already admitted at {0}", iso_time(ticket.admission.value().at)));
+      json.field("message", error_text(request, used));
+      json.field("code", used.code.text).end_object().end_array();
     }
     write_door_ticket(json, id, ticket, *keys->state, shows);
     json.end_object();
@@ -133,7 +139,8 @@ Reply verdict(Context& context, TicketId id, const Ticket::State& ticket, bool a
 }
 
 Response refused_at_door(const Refusal& refusal) {
-  if (is(refusal, Rejection::not_found)) return error_response(404, "This ticket does not exist");
+  if (is(refusal, Rejection::not_found))
+    return error_response(404, phrase("This ticket does not exist"));
   return problem(refusal);
 }
 
@@ -143,22 +150,20 @@ Reply at_wrong_door(Context& context, TicketId id, UserId seller) {
       co_await attempt(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
   if (!show) co_return problem(rejected_as(Rejection::wrong_door).value());
   const Occasion& right = show->occasion;
-  std::string message = "The ticket is for another show: " + right.title + ", " +
-                        readable_time(right.starts_at, right.time_zone);
-  if (!right.venue.empty()) message += ", " + right.venue;
+  const Phrase message = phrase("The ticket is for another show: {0}, {1}{2}", right.title,
+                                time_phrase(right.starts_at, right.time_zone),
+                                right.venue.empty() ? "" : ", " + right.venue);
   co_return error_response(403, code::wrong_door, message);
 }
 
-Reply replay_check_in(Context& context, const Request& request) {
-  const auto asked = co_await read_attempt(context, request);
+Reply replay_check_in(Context& context, const Request& request, const Attempt& asked) {
   const auto found = co_await attempt(context.market.tickets.get(asked.ticket, context.deadline()));
   if (!found) co_return refused_at_door(found.error());
-  co_return co_await verdict(context, asked.ticket, *found->state, /*admits=*/true);
+  co_return co_await verdict(context, request, asked.ticket, *found->state, /*admits=*/true);
 }
 
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
-Reply check_in(Context& context, const Request& request) {
-  auto asked = co_await read_attempt(context, request);
+Reply check_in(Context& context, const Request& request, Attempt& asked) {
   if (!asked.has_scan_id && request.headers.find("Idempotency-Key")) {
     const auto claimed = co_await attempt_of(context, request);
     asked.scan.id = ScanId{claimed.id};
@@ -179,21 +184,19 @@ Reply check_in(Context& context, const Request& request) {
   if (!ticket && is(ticket.error(), Rejection::wrong_door))
     co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller);
   if (!ticket) co_return refused_at_door(ticket.error());
-  co_return co_await verdict(context, asked.ticket, *ticket->state,
+  co_return co_await verdict(context, request, asked.ticket, *ticket->state,
                              ticket->state->admission.value().id == asked.scan.id);
 }
 
 // DELETE /api/check-ins/:id?scanId  ->  204 | 400 | 401 | 403 | 404 | 503
-Reply undo(Context& context, const Request& request) {
-  const auto link = co_await link_of(context, request);
+Reply undo(Context& context, const Request& request, const StaffLink& link) {
   const auto scan = co_await optional_id<ScanId>(request.query_param("scanId"), "scanId");
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+  const auto id = co_await path_id<TicketId>(context, request);
   const Ticket::UndoCheckIn command{link.staff, scan};
   const auto version =
-      co_await required_version<Ticket>(context, request, context.market.tickets, *id);
+      co_await required_version<Ticket>(context, request, context.market.tickets, id);
   const auto ticket =
-      co_await attempt(undo_admission(context.call_by(link.staff.seller), *id, command, version));
+      co_await attempt(undo_admission(context.call_by(link.staff.seller), id, command, version));
   if (!ticket && is(ticket.error(), Rejection::not_found))
     co_return refused_at_door(ticket.error());
   co_return ticket ? no_content() : problem(ticket.error());
@@ -215,8 +218,7 @@ Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketR
 }
 
 // GET /api/door/lists/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
-Reply list_tickets(Context& context, const Request& request) {
-  const auto link = co_await link_of(context, request);
+Reply list_tickets(Context& context, const Request& request, const StaffLink& link) {
   const std::string name{request.path_param("id")};
   const TicketSelection selection{TicketSelection::Kind::sold_by, link.staff.seller,
                                   ShowId::parse(name)};
@@ -225,26 +227,22 @@ Reply list_tickets(Context& context, const Request& request) {
   if (selection.show && !link.staff.show)
     co_await show_summary_for(context.call_by(selection.user), Action::admit, *selection.show);
   const std::string path = "/api/door/lists/" + name;
-  const auto scope = scope_of(context.history(), request, path, selection.user.text);
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  auto page = co_await attempt(context.market.admission.tickets(selection, *wanted));
-  if (!page) co_return list_problem(page.error());
+  const auto paging = co_await Paged{}.at(path, context, request, selection.user.text);
+  auto page = co_await page_from(context.market.admission.tickets(selection, paging.wanted));
   auto response =
-      co_await list_for(context, link.staff, std::move(page->rows), /*names_shows=*/false);
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
+      co_await list_for(context, link.staff, std::move(page.rows), /*names_shows=*/false);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
 // POST /api/door/look-up {email}  ->  200 | 400 | 401 | 503. A POST keeps the address out of logs.
-Reply look_up(Context& context, const Request& request) {
-  const auto body = co_await parse_admission_body(context, request);
-  const auto link = co_await link_of(context, request);
+Reply look_up(Context& context, const Request& request, const JsonValue& body,
+              const StaffLink& link) {
   const auto user = co_await attempt(account_named_in(context, body));
   // An unknown address looks like one without tickets.
   if (!user && user.error().status != 400) co_return user.error();
   const auto guests = co_await guests_with(context.call_by({}), link.staff.seller,
-                                           body.text("email").value_or(""), link.staff.show);
+                                           body.as_text("email").value_or(""), link.staff.show);
   std::vector<TicketSelection> selections;
   for (const UserId& guest : guests)
     selections.push_back({TicketSelection::Kind::bought_by, guest});
@@ -266,11 +264,13 @@ Reply look_up(Context& context, const Request& request) {
 
 void add_check_in_routes(Routes& routes) {
   routes
-      .on("POST", "/api/check-ins", check_in_routes::check_in,
-          replayed_by(check_in_routes::replay_check_in))
-      .on("DELETE", "/api/check-ins/:id", check_in_routes::undo, Conditions::judged)
-      .on("GET", "/api/door/lists/:id", check_in_routes::list_tickets)
-      .on("POST", "/api/door/look-up", check_in_routes::look_up, harmless_repeats);
+      .on("POST", "/api/check-ins", {check_in_routes::check_in, check_in_routes::read_attempt},
+          replayed_by({check_in_routes::replay_check_in, check_in_routes::read_attempt}))
+      .on("DELETE", "/api/check-ins/:id", {check_in_routes::undo, check_in_routes::link_of},
+          Conditions::judged)
+      .on("GET", "/api/door/lists/:id", {check_in_routes::list_tickets, check_in_routes::link_of})
+      .on("POST", "/api/door/look-up",
+          {check_in_routes::look_up, json_body, check_in_routes::link_of}, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -10,6 +10,7 @@
 #include "http/front/base64.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/admission/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
@@ -48,7 +49,6 @@ Reply change_keys(Context& context, TicketKeys::Command command, int status) {
 
 // POST /api/admin/ticket-keys  ->  201 | 401 | 409 | 503
 Reply add_key(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const auto attempt = co_await attempt_of(context, request);
   std::array<std::uint8_t, 32> seed{};
   std::copy_n(attempt.secret.begin(), seed.size(), seed.begin());
@@ -59,7 +59,6 @@ Reply add_key(Context& context, const Request& request) {
 
 // DELETE /api/admin/ticket-keys/:id  ->  200 | 401 | 404 | 409 | 503
 Reply revoke_key(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   TicketKeys::Revoke revoke;
   const auto number = from_hex(request.path_param("id"));
   if (!number || number->size() != revoke.number.size()) co_return not_found();
@@ -80,8 +79,7 @@ void write_link(JsonWriter& json, const StaffLink& link, const std::string& toke
 }
 
 // GET /api/staff-links  ->  200 | 401 | 503
-Reply list_links(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
+Reply list_links(Context& context, const Request&, const UserId& seller) {
   const auto staff = co_await attempt(context.market.admission.staff(seller, context.deadline()));
   if (!staff && is(staff.error(), Rejection::not_found)) co_return private_json(200, "[]");
   if (!staff) co_return problem(staff.error());
@@ -92,9 +90,8 @@ Reply list_links(Context& context, const Request& request) {
 }
 
 // POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
-Reply add_link(bool is_replay, Context& context, const Request& request) {
-  const auto body = co_await parse_admission_body(context, request);
-  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
+Reply add_link(bool is_replay, Context& context, const Request& request, const JsonValue& body,
+               const UserId& seller) {
   const auto label = co_await door_label_in(body, "label");
   const auto show_id = co_await optional_id<ShowId>(body, "showId");
   if (show_id) co_await show_summary_for(context.call_by(seller), Action::admit, *show_id);
@@ -116,15 +113,12 @@ Reply add_link(bool is_replay, Context& context, const Request& request) {
     if (link.digest != granted.digest) token = staff_token(door_staff_of(seller), attempt.secret);
     co_return private_json(201, json_of([&](JsonWriter& json) { write_link(json, link, token); }));
   }
-  co_return error_response(404, "The link that this request created has been revoked");
+  co_return error_response(404, phrase("The link that this request created has been revoked"));
 }
 
 // DELETE /api/staff-links/:id  ->  204 | 401 | 404 | 503
-Reply revoke_link(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::manage_staff_links);
-  const auto id = StaffLinkId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  co_await revoke_staff_link(context.call_by(seller), seller, *id);
+Reply revoke_link(Context& context, const Request&, const UserId& seller, const StaffLinkId& id) {
+  co_await revoke_staff_link(context.call_by(seller), seller, id);
   co_await outlast_admission_caches();
   co_return no_content();
 }
@@ -134,14 +128,20 @@ Reply revoke_link(Context& context, const Request& request) {
 
 void add_door_credential_routes(Routes& routes) {
   routes.on("GET", "/api/ticket-keys", credential_routes::list_keys)
-      .on("POST", "/api/admin/ticket-keys", credential_routes::add_key,
+      .on("POST", "/api/admin/ticket-keys", {credential_routes::add_key, operator_only},
           replayed_by(credential_routes::list_keys))
-      .on("DELETE", "/api/admin/ticket-keys/:id", credential_routes::revoke_key,
+      .on("DELETE", "/api/admin/ticket-keys/:id", {credential_routes::revoke_key, operator_only},
           replayed_by(credential_routes::list_keys))
-      .on("GET", "/api/staff-links", credential_routes::list_links)
-      .on("POST", "/api/staff-links", std::bind_front(credential_routes::add_link, false),
-          replayed_by(std::bind_front(credential_routes::add_link, true)))
-      .on("DELETE", "/api/staff-links/:id", credential_routes::revoke_link);
+      .on("GET", "/api/staff-links",
+          {credential_routes::list_links, allowed_to(Action::manage_staff_links, seller_for)})
+      .on("POST", "/api/staff-links",
+          {std::bind_front(credential_routes::add_link, false), json_body,
+           allowed_to(Action::manage_staff_links, seller_for)},
+          replayed_by({std::bind_front(credential_routes::add_link, true), json_body,
+                       allowed_to(Action::manage_staff_links, seller_for)}))
+      .on("DELETE", "/api/staff-links/:id",
+          {credential_routes::revoke_link, allowed_to(Action::manage_staff_links, seller_for),
+           path_id<StaffLinkId>});
 }
 
 }  // namespace usher::http

@@ -8,7 +8,8 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
@@ -41,61 +42,53 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
     write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
                context.options.currency());
   if (shape == Shape::list) json.end_array();
-  co_return private_json(200, std::move(body));
+  co_return private_json(200, body);
 }
 
 // GET /api/orders/:id/tickets  ->  200 | 401 | 404 | 503
-Reply list_of_order(Context& context, const Request& request) {
-  const auto session = co_await user_or_guest(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  auto passes = co_await context.market.admission.passes_of(*id, session.user, context.deadline());
+Reply list_of_order(Context& context, const Request&, const Session& session, const OrderId& id) {
+  auto passes = co_await context.market.admission.passes_of(id, session.user, context.deadline());
   co_return co_await render(context, std::move(passes), Shape::list);
 }
 
 // GET /api/wallet/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
-Reply list_wallet(Context& context, const Request& request) {
-  const auto session = co_await signed_in(context, request);
+Reply list_wallet(Context& context, const Request& request, const Session& session,
+                  bool may_be_partial) {
   const std::string source{request.path_param("id")};
   if (source != "bought" && source != "received") co_return not_found();
   const std::string path = "/api/wallet/" + source;
-  const auto scope = scope_of(context.history(), request, path, session.user.text);
-  auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  wanted->limit = std::min(wanted->limit, wallet_page_max);
-  wanted->may_be_partial = prefers_partial(request);
+  auto paging = co_await Paged{}.at(path, context, request, session.user.text);
+  paging.wanted.limit = std::min(paging.wanted.limit, wallet_page_max);
+  paging.wanted.may_be_partial = may_be_partial;
   TicketSelection selection{TicketSelection::Kind::bought_by, session.user};
   if (source == "received") selection.kind = TicketSelection::Kind::received_by;
-  const auto page = co_await attempt(context.market.admission.tickets(selection, *wanted));
-  if (!page) co_return list_problem(page.error());
+  const auto page = co_await page_from(context.market.admission.tickets(selection, paging.wanted));
   const auto keys = co_await signing_keys(context);
   std::vector<Pass> passes;
-  for (const TicketRow& row : page->rows)
+  for (const TicketRow& row : page.rows)
     passes.push_back(co_await holders_pass(row.id, row.state, *keys.state));
   auto shown = co_await context.market.admission.withhold_codes(session.user, std::move(passes));
   auto response = co_await render(context, std::move(shown), Shape::list);
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
 // The ticket in the path, for its holder. The ticket's actor checks the claim again.
 struct Holding {
-  JsonBody body;
+  JsonValue body;
   Ticket::Claimant claimant;
   Pass pass;
 };
 
 RouteTask<Holding> holding_of(Context& context, const Request& request) {
-  auto body = co_await parse_admission_body(context, request);
+  auto body = co_await json_body(context, request);
   const auto session = co_await user_or_guest(context, request);
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto pass =
-      co_await context.market.admission.pass_of(*id, session.user, context.deadline());
+  const auto id = co_await path_id<TicketId>(context, request);
+  const auto pass = co_await context.market.admission.pass_of(id, session.user, context.deadline());
   if (pass.status == Pass::Status::unconfirmed && request.method != "GET" &&
       request.method != "HEAD")
     co_return tl::unexpected{problem(rejected_as(Rejection::address_unconfirmed).value())};
-  Holding holding{std::move(body), {session.user, pass.order}, pass};
+  Holding holding{body, {session.user, pass.order}, pass};
   co_return holding;
 }
 
@@ -137,7 +130,7 @@ Reply reissue(Context& context, const Request& request, const Holding& holding, 
 // one.
 Reply replay_pass(std::optional<CodeId> code, Context& context, const Request& request) {
   const auto session = co_await user_or_guest(context, request);
-  const TicketId id = TicketId::parse(request.path_param("id")).value();
+  const auto id = co_await path_id<TicketId>(context, request);
   auto pass =
       co_await attempt(context.market.admission.pass_of(id, session.user, context.deadline()));
   if (!pass && is(pass.error(), Rejection::not_owner)) {
@@ -159,14 +152,12 @@ Reply unless_transferred(Context& context, const Request& request, Response refu
 }
 
 // GET /api/tickets/:id/code  ->  200 | 401 | 404 | 503
-Reply get_code(Context& context, const Request& request) {
-  const auto holding = co_await holding_of(context, request);
+Reply get_code(Context& context, const Request&, const Holding& holding) {
   co_return co_await render(context, std::vector<Pass>(1, holding.pass), Shape::one);
 }
 
 // POST /api/tickets/:id/code  ->  200 | 401 | 404 | 409 | 410 | 503
-Reply replace_code(Context& context, const Request& request) {
-  const auto holding = co_await holding_of(context, request);
+Reply replace_code(Context& context, const Request& request, const Holding& holding) {
   co_return co_await reissue(context, request, holding, holding.claimant.user);
 }
 
@@ -176,30 +167,29 @@ Reply transfer(Context& context, const Request& request) {
   if (!holding) co_return co_await unless_transferred(context, request, holding.error());
   const auto recipient = co_await account_named_in(context, holding->body);
   if (recipient.state->user == holding->claimant.user)
-    co_return invalid_admission_field("email", "the address of another account");
+    co_return invalid_admission_field("email", phrase("the address of another account"));
   if (context.options.refuses_unconfirmed_recipients && !recipient.state->confirmed)
     co_return error_response(
         400, code::address_unconfirmed,
-        "The recipient's address is not confirmed, and this shop sends no mail to confirm it");
+        phrase(
+            "The recipient's address is not confirmed, and this shop sends no mail to confirm it"));
   co_return co_await reissue(context, request, *holding, recipient.state->user);
 }
 
 // DELETE /api/tickets/:id/gift  ->  200 | 401 | 404 | 503
-Reply withdraw_gift(Context& context, const Request& request) {
-  const auto holding = co_await holding_of(context, request);
+Reply withdraw_gift(Context& context, const Request& request, const Holding& holding) {
   const Ticket::Command withdraw = Ticket::OfferGift{holding.claimant, std::nullopt};
   co_return co_await change(context, request, holding, withdraw);
 }
 
 Response above_limit(Money limit, const Currency& currency) {
-  std::string message = "Price must be at most " + price_text(limit, currency);
-  if (limit == Money{}) message = "This ticket cannot be resold, but you can transfer it";
-  return problem(Complaints{{code::resale_price_too_high, std::move(message), "price"}});
+  Phrase message = phrase("Price must be at most {0}", price_phrase(limit, currency));
+  if (limit == Money{}) message = phrase("This ticket cannot be resold, but you can transfer it");
+  return field_error(code::resale_price_too_high, std::move(message), "price");
 }
 
 // POST /api/tickets/:id/resale {price}  ->  200 | 400 | 401 | 404 | 409 | 410 | 503
-Reply offer_resale(Context& context, const Request& request) {
-  const auto holding = co_await holding_of(context, request);
+Reply offer_resale(Context& context, const Request& request, const Holding& holding) {
   const auto price = co_await validate_price(holding.body, context.options.validation);
   const Ticket::OfferResale offer = co_await resale_offer(
       context.call_by(holding.claimant.user), holding.pass, price, context.options.connect);
@@ -213,8 +203,7 @@ Reply offer_resale(Context& context, const Request& request) {
 }
 
 // DELETE /api/tickets/:id/resale  ->  200 | 202 | 401 | 404 | 409 | 503
-Reply end_resale(Context& context, const Request& request) {
-  const auto holding = co_await holding_of(context, request);
+Reply end_resale(Context& context, const Request& request, const Holding& holding) {
   const bool is_conditional =
       request.headers.find("If-Match") || request.headers.find("If-None-Match");
   const Ticket::State& ticket = holding.pass.ticket;
@@ -227,19 +216,17 @@ Reply end_resale(Context& context, const Request& request) {
 }
 
 // PUT /api/tickets/:id/resale-cap {price}  ->  204 | 400 | 401 | 404 | 503
-Reply put_cap(Context& context, const Request& request) {
-  const auto body = co_await parse_admission_body(context, request);
-  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+Reply put_cap(Context& context, const Request& request, const JsonValue& body,
+              const UserId& seller) {
   Ticket::CapResale command{seller, {}};
-  const JsonField* field = body.find("price");
+  const auto field = body.find("price");
   if (field && parse_money(field->text, context.options.currency()) == Money{}) {
     command.cap = Money{};
-  } else if (!field || field->kind != JsonField::Kind::null) {
+  } else if (!field || !field->is_null()) {
     command.cap = co_await validate_price(body, context.options.validation);
   }
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  co_await amend_as_asked(context, request, *id, command);
+  const auto id = co_await path_id<TicketId>(context, request);
+  co_await amend_as_asked(context, request, id, command);
   co_return no_content();
 }
 
@@ -248,20 +235,24 @@ Reply put_cap(Context& context, const Request& request) {
 
 void add_pass_routes(Routes& routes) {
   const Repeats as_held_now = replayed_by(std::bind_front(pass_routes::replay_pass, std::nullopt));
-  routes.on("GET", "/api/orders/:id/tickets", pass_routes::list_of_order)
-      .on("GET", "/api/wallet/:id", marking_partial_answers(pass_routes::list_wallet))
-      .on("GET", "/api/tickets/:id/code", pass_routes::get_code)
-      .on("POST", "/api/tickets/:id/code", pass_routes::replace_code, Conditions::judged,
-          as_held_now)
+  routes
+      .on("GET", "/api/orders/:id/tickets",
+          {pass_routes::list_of_order, user_or_guest, path_id<OrderId>})
+      .on("GET", "/api/wallet/:id", {pass_routes::list_wallet, signed_in, PartialAllowed{}})
+      .on("GET", "/api/tickets/:id/code", {pass_routes::get_code, pass_routes::holding_of})
+      .on("POST", "/api/tickets/:id/code", {pass_routes::replace_code, pass_routes::holding_of},
+          Conditions::judged, as_held_now)
       .on("POST", "/api/tickets/:id/transfer", pass_routes::transfer, Conditions::judged,
           as_held_now)
-      .on("POST", "/api/tickets/:id/resale", pass_routes::offer_resale, Conditions::judged,
-          as_held_now)
-      .on("DELETE", "/api/tickets/:id/resale", pass_routes::end_resale, Conditions::judged,
-          as_held_now)
-      .on("DELETE", "/api/tickets/:id/gift", pass_routes::withdraw_gift, Conditions::judged,
-          as_held_now)
-      .on("PUT", "/api/tickets/:id/resale-cap", pass_routes::put_cap, Conditions::judged);
+      .on("POST", "/api/tickets/:id/resale", {pass_routes::offer_resale, pass_routes::holding_of},
+          Conditions::judged, as_held_now)
+      .on("DELETE", "/api/tickets/:id/resale", {pass_routes::end_resale, pass_routes::holding_of},
+          Conditions::judged, as_held_now)
+      .on("DELETE", "/api/tickets/:id/gift", {pass_routes::withdraw_gift, pass_routes::holding_of},
+          Conditions::judged, as_held_now)
+      .on("PUT", "/api/tickets/:id/resale-cap",
+          {pass_routes::put_cap, json_body, allowed_to(Action::manage_listing, seller_for)},
+          Conditions::judged);
 }
 
 }  // namespace usher::http

@@ -5,6 +5,7 @@
 #include "actors/market/sales/order_service.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
 
@@ -31,27 +32,27 @@ Task<UserId> holder_for(Invocation call, TicketId) { co_return user_of(call); }
 // GET /api/orders/:id/tickets.pdf, GET /api/tickets/:id/ticket.pdf
 //   ->  200 | 401 | 403 | 404 | 409 | 429 | 503
 template <class AnId>
-Reply download(Context& context, const Request& request) {
-  const auto caller = co_await any_caller(context, request);
-  const auto id = AnId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply download(Context& context, const Request& request, const Principal& caller, const AnId& id) {
   co_await refuse_download(context, caller);
-  const auto holder = co_await holder_for(context.call_by(caller), *id);
-  auto tickets = co_await printable_tickets(context.call_by(holder), *id,
-                                            context.options.currency(), language_of(request));
+  const auto holder = co_await holder_for(context.call_by(caller), id);
+  auto tickets = co_await printable_tickets(context.call_by(holder), id, context.options.currency(),
+                                            language_of(request));
   if (tickets.empty())
     co_return error_response(
         409, code::nothing_to_print,
-        "There is no valid ticket to print: it is unpaid, refunded, transferred or resold");
-  co_return co_await pdf_download(context, caller, std::move(tickets), "tickets-" + id->hex());
+        phrase("There is no valid ticket to print: it is unpaid, refunded, transferred or resold"));
+  co_return co_await pdf_download(context, caller, std::move(tickets), "tickets-" + id.hex());
 }
 
 }  // namespace
 }  // namespace pdf_routes
 
 void add_pdf_routes(Routes& routes) {
-  routes.on("GET", "/api/orders/:id/tickets.pdf", pdf_routes::download<OrderId>)
-      .on("GET", "/api/tickets/:id/ticket.pdf", pdf_routes::download<TicketId>);
+  routes
+      .on("GET", "/api/orders/:id/tickets.pdf",
+          {pdf_routes::download<OrderId>, any_caller, path_id<OrderId>})
+      .on("GET", "/api/tickets/:id/ticket.pdf",
+          {pdf_routes::download<TicketId>, any_caller, path_id<TicketId>});
 }
 
 }  // namespace usher::http

@@ -8,6 +8,7 @@
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/repeats.hpp"
@@ -37,8 +38,8 @@ void write_found(JsonWriter& json, const OrderRow& row, const Addresses& address
   json.end_object();
 }
 
-Reply found_orders(Context& context, const Request& request, UserId seller) {
-  const auto wanted = co_await read_order_search(request.body);
+Reply found_orders(Context& context, const JsonValue& body, UserId seller) {
+  const auto wanted = co_await read_order_search(body);
   const Invocation call = context.call_by({});
   const auto rows = co_await search_orders(call, seller, wanted.text, wanted.show);
   std::set<UserId> buyers;
@@ -53,17 +54,16 @@ Reply found_orders(Context& context, const Request& request, UserId seller) {
 
 // POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
 // It changes nothing. It is a POST so that no name or address is in a log.
-Reply search(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::view_sale);
-  co_return co_await found_orders(context, request, seller);
+Reply search(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
+  co_return co_await found_orders(context, body, seller);
 }
 
 // POST /api/admin/orders/search {text, showId?, reason}  ->  200 | 400 | 401 | 503
 Reply search_all(Context& context, const Request& request) {
   co_await refuse_unless_audited(context, request, AuditAction::search_orders, "");
+  const auto body = co_await form_body(context, request);
   const UserId any_seller;
-  co_return co_await found_orders(context, request, any_seller);
+  co_return co_await found_orders(context, body, any_seller);
 }
 
 Response messages_response(const Context& context, int status, const Show::State& show) {
@@ -81,8 +81,7 @@ Response messages_response(const Context& context, int status, const Show::State
 }
 
 // GET /api/shows/:id/messages  ->  200 | 401 | 403 | 404 | 503
-Reply list_messages(Context& context, const Request& request) {
-  const auto show = co_await own_show(context, request, Action::manage_show);
+Reply list_messages(Context& context, const Request&, const FoundShow& show) {
   co_return messages_response(context, 200, *show.state);
 }
 
@@ -92,29 +91,27 @@ struct Draft {
 };
 
 RouteTask<Draft> draft_in(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
+  const auto body = co_await form_body(context, request);
   const auto show = co_await own_show(context, request, Action::manage_show);
-  const auto message = co_await read_message(request.body);
+  const auto message = co_await read_message(body);
   if (!context.options.sends_mail())
-    co_return tl::unexpected{error_response(400, code::invalid_message, "This shop sends no mail")};
+    co_return tl::unexpected{
+        error_response(400, code::invalid_message, phrase("This shop sends no mail"))};
   co_return Draft{show, message};
 }
 
 // POST /api/shows/:id/messages {subject, text}  ->  201 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_message(Context& context, const Request& request) {
-  auto draft = co_await draft_in(context, request);
+Reply post_message(Context& context, const Request& request, Draft& draft) {
   const auto claimed = co_await attempt_of(context, request);
   draft.message.id = MessageId{claimed.id};
   const Show::Command announce = Show::Announce{draft.show.state->seller, draft.message};
   const auto show =
-      co_await attempt(context.market.shows.ask(draft.show.id, announce, context.ask_options()));
-  if (!show) co_return show_problem(show.error());
-  co_return messages_response(context, 201, *show->state);
+      co_await context.market.shows.ask(draft.show.id, announce, context.ask_options());
+  co_return messages_response(context, 201, *show.state);
 }
 
 // POST /api/shows/:id/messages/preview {subject, text}  ->  200 | 400 | 401 | 403 | 404 | 429 | 503
-Reply preview_message(Context& context, const Request& request) {
-  const auto draft = co_await draft_in(context, request);
+Reply preview_message(Context& context, const Request& request, const Draft& draft) {
   const Show::State& show = *draft.show.state;
   co_await refuse_download(context, show.seller);
   const auto holders = co_await count_holders(context.call_by({}), draft.show.id);
@@ -137,11 +134,15 @@ Reply preview_message(Context& context, const Request& request) {
 
 void add_audience_routes(Routes& routes) {
   using namespace audience_routes;
-  routes.on("POST", "/api/seller/orders/search", search, harmless_repeats)
+  const Route post_message_route{post_message, draft_in};
+  routes
+      .on("POST", "/api/seller/orders/search",
+          {search, form_body, allowed_to(Action::view_sale, seller_for)}, harmless_repeats)
       .on("POST", "/api/admin/orders/search", search_all, harmless_repeats)
-      .on("GET", "/api/shows/:id/messages", list_messages)
-      .on("POST", "/api/shows/:id/messages", post_message, replayed_by(post_message))
-      .on("POST", "/api/shows/:id/messages/preview", preview_message, harmless_repeats);
+      .on("GET", "/api/shows/:id/messages",
+          {list_messages, allowed_to(Action::manage_show, own_show)})
+      .on("POST", "/api/shows/:id/messages", post_message_route, replayed_by(post_message_route))
+      .on("POST", "/api/shows/:id/messages/preview", {preview_message, draft_in}, harmless_repeats);
 }
 
 }  // namespace usher::http

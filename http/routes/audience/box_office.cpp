@@ -15,9 +15,10 @@
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/codes/typed_code.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/invoices/period.hpp"
-#include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sellers.hpp"
@@ -29,7 +30,6 @@ namespace usher::http {
 namespace box_office_routes {
 namespace {
 
-constexpr std::string_view owed_path = "/api/box-office/owed";
 constexpr std::size_t movements_per_page = 2'000;
 constexpr SaleViewer as_seller{.is_seller = true};
 
@@ -42,11 +42,10 @@ RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact
 
 // POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-Reply post_sale(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto caller = co_await user_or_key(context, request);
-  auto wanted = co_await read_order_request(request.body);
-  auto counter = co_await read_counter_sale(request.body);
+Reply post_sale(Context& context, const Request& request, const JsonValue& body,
+                const Principal& caller) {
+  auto wanted = co_await read_order_request(body);
+  auto counter = co_await read_counter_sale(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   const ShowId id = wanted.show_id();
@@ -72,22 +71,18 @@ Reply post_sale(Context& context, const Request& request) {
 }
 
 // POST /api/orders/:id/move {moves: [{from, to}]}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_move(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto caller = co_await user_or_key(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto moves = co_await read_moves(request.body);
-  const auto order = co_await move_buyer(context.call_by(caller), *id, moves);
-  co_return co_await render_sale(context, *id, order, as_seller);
+Reply post_move(Context& context, const Request&, const JsonValue& body, const Principal& caller,
+                const OrderId& id) {
+  const auto moves = co_await read_moves(body);
+  const auto order = co_await move_buyer(context.call_by(caller), id, moves);
+  co_return co_await render_sale(context, id, order, as_seller);
 }
 
 // PUT /api/orders/:id/contact {name?, email?, address?, taxId?}, and DELETE to erase it
 //   ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
-Reply change_contact(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto sale = co_await access_sale(context, request);
-  const std::string json = request.method == "PUT" ? request.body : std::string{};
+Reply change_contact(Context& context, const Request& request, const JsonValue& body,
+                     const SaleAccess& sale) {
+  const JsonValue json = request.method == "PUT" ? body : JsonValue{};
   const auto contact = co_await read_contact(json);
   if (sale.order.state->counter()) co_await refuse_address(context, sale.seller, contact);
   if (contact == Contact{})
@@ -97,8 +92,7 @@ Reply change_contact(Context& context, const Request& request) {
 }
 
 // GET /api/box-office/report?from&to&timeZone  ->  200 | 400 | 401 | 403 | 429 | 503
-Reply get_report(Context& context, const Request& request) {
-  const auto period = co_await period_for(context, request, Action::sell_at_counter);
+Reply get_report(Context& context, const Request&, const ReportPeriod& period) {
   co_await refuse_download(context, period.times.seller);
   CashReport report{period.time_zone};
   PageRequest wanted{movements_per_page, {}, period.times.seller.text};
@@ -118,22 +112,15 @@ Reply get_report(Context& context, const Request& request) {
 }
 
 // GET /api/box-office/owed?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-Reply list_owed(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::sell_at_counter);
-  const auto scope = scope_of(context.history(), request, owed_path, seller.text);
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page =
-      co_await attempt(context.market.ledger.orders_in(MoneyList::at_counter, seller, *wanted));
-  if (!page) co_return list_problem(page.error());
-  const Occasions shows = co_await occasions_for(context, page->rows);
+Reply list_owed(Context& context, const Request& request, const UserId& seller,
+                const Paging& paging) {
+  const auto page = co_await page_from(
+      context.market.ledger.orders_in(MoneyList::at_counter, seller, paging.wanted));
+  const Occasions shows = co_await occasions_for(context, page.rows);
   const auto write = [&](JsonWriter& json, const OrderRow& row) {
     write_sale(json, row.id, row.state, as_seller, context.options.currency(), shows);
   };
-  auto response =
-      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
-  add_next_link(response, request, owed_path, scope, page->next, context.options.pages);
-  co_return response;
+  co_return paging.response(request, page, write);
 }
 
 }  // namespace
@@ -141,13 +128,17 @@ Reply list_owed(Context& context, const Request& request) {
 
 void add_box_office_routes(Routes& routes) {
   using namespace box_office_routes;
+  const Route change_contact_route{change_contact, form_body, access_sale};
   const Repeats as_it_is = replayed_by(replay_sale);
-  routes.on("POST", "/api/box-office/sales", post_sale, claims_key)
-      .on("GET", "/api/box-office/report", get_report)
-      .on("GET", owed_path, list_owed)
-      .on("POST", "/api/orders/:id/move", post_move, as_it_is)
-      .on("PUT", "/api/orders/:id/contact", change_contact, as_it_is)
-      .on("DELETE", "/api/orders/:id/contact", change_contact, as_it_is);
+  routes.on("POST", "/api/box-office/sales", {post_sale, form_body, user_or_key}, claims_key)
+      .on("GET", "/api/box-office/report",
+          {get_report, allowed_to(Action::sell_at_counter, period_for)})
+      .on("GET", "/api/box-office/owed",
+          {list_owed, allowed_to(Action::sell_at_counter, seller_for), Paged{}})
+      .on("POST", "/api/orders/:id/move", {post_move, form_body, user_or_key, path_id<OrderId>},
+          as_it_is)
+      .on("PUT", "/api/orders/:id/contact", change_contact_route, as_it_is)
+      .on("DELETE", "/api/orders/:id/contact", change_contact_route, as_it_is);
 }
 
 }  // namespace usher::http

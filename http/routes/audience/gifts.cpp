@@ -9,6 +9,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
@@ -27,10 +28,9 @@ Response link_response(const Context& context, const WriteAttempt& attempt) {
 }
 
 // POST /api/gifts {ticketIds, email?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 429 | 503
-Reply post_gift(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto session = co_await user_or_guest(context, request);
-  const auto gift = co_await read_gift(request.body);
+Reply post_gift(Context& context, const Request& request, const JsonValue& body,
+                const Session& session) {
+  const auto gift = co_await read_gift(body);
   if (!gift.email.empty() && !context.options.sends_mail()) co_return mail_is_off();
   if (const auto wait_s = context.buyers_mails.refuse(session.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
@@ -39,25 +39,23 @@ Reply post_gift(Context& context, const Request& request) {
   co_return link_response(context, attempt);
 }
 
-Reply replay_gift(Context& context, const Request& request) {
-  co_await user_or_guest(context, request);
+Reply replay_gift(Context& context, const Request& request, const Session&) {
   const auto attempt = co_await attempt_of(context, request);
   co_return link_response(context, attempt);
 }
 
 // The token is in a body, which keeps it out of access logs.
 tl::expected<GiftId, Response> gift_in(const Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
+  const auto body = json_body(context, request);
   if (!body) return tl::unexpected{problem(body.error())};
-  const auto link =
-      read_signed_id(context.options.auth.key, TokenKind::gift, body->text("token").value_or(""));
+  const auto link = read_signed_id(context.options.auth.key, TokenKind::gift,
+                                   body->as_text("token").value_or(""));
   if (!link) return tl::unexpected{link_is_invalid()};
   return GiftId{link->id.bytes()};
 }
 
 // POST /api/gifts/preview {token}  ->  200 | 400 | 503
-Reply preview_gift(Context& context, const Request& request) {
-  const auto gift = co_await gift_in(context, request);
+Reply preview_gift(Context& context, const Request&, const GiftId& gift) {
   const auto tickets = co_await tickets_of_gift(context.call_by({}), gift);
   std::vector<ShowId> ids;
   for (const TicketRow& row : tickets)
@@ -70,9 +68,8 @@ Reply preview_gift(Context& context, const Request& request) {
 }
 
 // POST /api/gifts/accept {token}  ->  204 | 400 | 401 | 403 | 409 | 503
-Reply post_acceptance(Context& context, const Request& request) {
-  const auto account = co_await own_account(context, request);
-  const auto gift = co_await gift_in(context, request);
+Reply post_acceptance(Context& context, const Request&, const AccountRow& account,
+                      const GiftId& gift) {
   co_await accept_gift(context.call_by(account.state.user), gift);
   co_return no_content();
 }
@@ -82,9 +79,11 @@ Reply post_acceptance(Context& context, const Request& request) {
 
 void add_gift_routes(Routes& routes) {
   using namespace gift_routes;
-  routes.on("POST", "/api/gifts", post_gift, replayed_by(replay_gift))
-      .on("POST", "/api/gifts/preview", preview_gift, harmless_repeats)
-      .on("POST", "/api/gifts/accept", post_acceptance);
+  routes
+      .on("POST", "/api/gifts", {post_gift, form_body, user_or_guest},
+          replayed_by({replay_gift, user_or_guest}))
+      .on("POST", "/api/gifts/preview", {preview_gift, gift_in}, harmless_repeats)
+      .on("POST", "/api/gifts/accept", {post_acceptance, own_account, gift_in});
 }
 
 }  // namespace usher::http

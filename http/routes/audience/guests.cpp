@@ -13,6 +13,7 @@
 #include "http/requests/office_forms.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
@@ -42,7 +43,8 @@ GuestDetails details_of(const Context& context, const Request& request, const Sh
 // POST /api/guests  ->  201 | 403 | 429
 Reply post_visitor(Context& context, const Request& request) {
   if (context.market.rules.guest_places_max == 0)
-    co_return error_response(403, code::account_required, "Sign in to order from this shop");
+    co_return error_response(403, code::account_required,
+                             phrase("Sign in to order from this shop"));
   const TimeMs now = context.market.now();
   if (const auto wait_s = context.sign_ups.refuse(request.client, now))
     co_return too_many_requests(*wait_s);
@@ -57,12 +59,11 @@ Reply post_visitor(Context& context, const Request& request) {
 
 // POST /api/guests/orders {showId, items | ticketIds, name, email, code?, termsVersion?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-Reply post_guest_order(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto session = co_await user_or_visitor(context, request);
+Reply post_guest_order(Context& context, const Request& request, const JsonValue& body,
+                       const Session& session) {
   if (!is_visitor(session.user)) co_return not_authorized();
-  auto wanted = co_await read_order_request(request.body);
-  const auto contact = co_await read_guest(request.body);
+  auto wanted = co_await read_order_request(body);
+  const auto contact = co_await read_guest(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   // Each order can name another address, and so is limited like a sign-up.
   if (const auto wait_s = context.guest_orders.refuse(request.client, context.market.now()))
@@ -92,19 +93,16 @@ Reply post_guest_order(Context& context, const Request& request) {
 }
 
 // POST /api/orders/:id/claim {token}  ->  200 | 400 | 401 | 404 | 409 | 503
-Reply post_claim(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto session = co_await signed_in(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply post_claim(Context& context, const Request&, const JsonValue& body, const Session& session,
+                 const OrderId& id) {
   const auto link =
-      co_await attempt(read_guest_token(context.call_by({}), body.text("token").value_or("")));
+      co_await attempt(read_guest_token(context.call_by({}), body.as_text("token").value_or("")));
   if (!link && !is(link.error(), Rejection::not_owner)) co_return problem(link.error());
   if (!link || link->id != id) co_return link_is_invalid();
-  const auto order = co_await attempt(claim_order(context.call_by(session.user), *id, link->epoch));
+  const auto order = co_await attempt(claim_order(context.call_by(session.user), id, link->epoch));
   if (!order)
     co_return is(order.error(), Rejection::not_owner) ? link_is_invalid() : problem(order.error());
-  co_return co_await render_sale(context, *id, *order, {.is_buyer = true});
+  co_return co_await render_sale(context, id, *order, {.is_buyer = true});
 }
 
 }  // namespace
@@ -113,8 +111,9 @@ Reply post_claim(Context& context, const Request& request) {
 void add_guest_routes(Routes& routes) {
   using namespace guest_routes;
   routes.on("POST", "/api/guests", post_visitor, harmless_repeats)
-      .on("POST", "/api/guests/orders", post_guest_order, claims_key)
-      .on("POST", "/api/orders/:id/claim", post_claim, replayed_by(replay_sale));
+      .on("POST", "/api/guests/orders", {post_guest_order, form_body, user_or_visitor}, claims_key)
+      .on("POST", "/api/orders/:id/claim", {post_claim, json_body, signed_in, path_id<OrderId>},
+          replayed_by(replay_sale));
 }
 
 }  // namespace usher::http

@@ -5,6 +5,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/views/mail_view.hpp"
@@ -27,8 +28,7 @@ RouteTask<> refuse_mail(Context& context, const SaleAccess& sale) {
 }
 
 // GET /api/orders/:id/mail  ->  200 | 401 | 403 | 404 | 503
-Reply get_mail(Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
+Reply get_mail(Context& context, const Request&, const SaleAccess& sale) {
   // A reseller is not told about the buyer.
   if (!sale.viewer.is_seller || (sale.first_seller() != sale.seller && !sale.caller.is_operator))
     co_return not_authorized();
@@ -50,9 +50,8 @@ Reply get_mail(Context& context, const Request& request) {
 }
 
 // POST /api/orders/:id/mail {reason?}  ->  202 | 401 | 403 | 404 | 409 | 429 | 503
-Reply post_mail(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto sale = co_await access_sale(context, request);
+Reply post_mail(Context& context, const Request& request, const JsonValue&,
+                const SaleAccess& sale) {
   if (!context.options.sends_mail()) co_return mail_is_off();
   co_await refuse_mail(context, sale);
   const auto attempt = co_await attempt_of(context, request);
@@ -66,10 +65,9 @@ Reply post_mail(Context& context, const Request& request) {
 
 // POST /api/orders/:id/address {email, reason?}  ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
 // A repeat gets no token, because the link that it comes with has been revoked.
-Reply post_address(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto sale = co_await access_sale(context, request);
-  const auto email = co_await read_email(request.body);
+Reply post_address(Context& context, const Request& request, const JsonValue& body,
+                   const SaleAccess& sale) {
+  const auto email = co_await read_email(body);
   if (!context.options.sends_mail()) co_return mail_is_off();  // nobody would get the new codes
   co_await refuse_mail(context, sale);
   co_await audit_operator(context, request, AuditAction::correct_address, sale.id.hex());
@@ -88,9 +86,9 @@ Reply post_address(Context& context, const Request& request) {
 
 void add_support_routes(Routes& routes) {
   using namespace support_routes;
-  routes.on("GET", "/api/orders/:id/mail", get_mail)
-      .on("POST", "/api/orders/:id/mail", post_mail)
-      .on("POST", "/api/orders/:id/address", post_address);
+  routes.on("GET", "/api/orders/:id/mail", {get_mail, access_sale})
+      .on("POST", "/api/orders/:id/mail", {post_mail, json_body, access_sale})
+      .on("POST", "/api/orders/:id/address", {post_address, form_body, access_sale});
 }
 
 }  // namespace usher::http

@@ -4,7 +4,8 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/codes/typed_code.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
@@ -14,8 +15,6 @@
 namespace usher::http {
 namespace code_routes {
 namespace {
-
-constexpr std::string_view list_path = "/api/codes";
 
 void write_code(JsonWriter& json, const VoucherId& id, const Voucher::State& voucher,
                 const Currency& currency) {
@@ -71,22 +70,21 @@ RouteTask<> refuse_scope(Context& context, UserId seller, const Voucher::Terms& 
   if (!show && !is(show.error(), Rejection::not_found))
     co_return tl::unexpected{problem(show.error())};
   if (!show || show->state->seller != seller)
-    co_return tl::unexpected{
-        problem(Complaints{{code::invalid_code, "You have no such show or production",
-                            terms.show ? "showId" : "productionId"}})};
+    co_return tl::unexpected{field_error(code::invalid_code,
+                                         phrase("You have no such show or production"),
+                                         terms.show ? "showId" : "productionId")};
   for (const std::string& name : terms.categories)
     if (!show->state->category_once_named(name))
-      co_return tl::unexpected{problem(
-          Complaints{{code::invalid_code, "There is no category \"" + name + '"', "categories"}})};
+      co_return tl::unexpected{field_error(
+          code::invalid_code, phrase("There is no category \"{0}\"", name), "categories")};
   co_return {};
 }
 
 // POST /api/codes {code?, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
 // A repeat finds its code, and a code that was edited since is answered with 409.
-Reply post_code(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_show);
-  auto form = co_await read_code_form(request.body, nullptr, context.options.validation);
+Reply post_code(Context& context, const Request& request, const JsonValue& body,
+                const UserId& seller) {
+  auto form = co_await read_code_form(body, nullptr, context.options.validation);
   co_await refuse_scope(context, seller, form.terms);
   const auto claimed = co_await attempt_of(context, request);
   if (form.text.empty()) form.text = made_up_code(claimed.secret);
@@ -99,48 +97,35 @@ Reply post_code(Context& context, const Request& request) {
 }
 
 // GET /api/codes?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-Reply list_codes(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::manage_show);
-  const auto scope = scope_of(context.history(), request, list_path, seller.text);
-  PageLimits limits = context.options.pages;
-  limits.unpaged_rows_max = limits.rows_max;
-  const auto wanted = read_page(request, limits, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page = co_await attempt(context.market.vouchers.vouchers_of(seller, *wanted));
-  if (!page) co_return list_problem(page.error());
+Reply list_codes(Context& context, const Request& request, const UserId& seller,
+                 const Paging& paging) {
+  const auto page = co_await page_from(context.market.vouchers.vouchers_of(seller, paging.wanted));
   const auto write = [&](JsonWriter& json, const VoucherRow& row) {
     write_code(json, row.id, row.state, context.options.currency());
   };
-  auto response =
-      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
-  add_next_link(response, request, list_path, scope, page->next, limits);
-  co_return response;
+  co_return paging.response(request, page, write);
 }
 
 // A stranger gets 404, because the id follows from the code and must not confirm a guess.
 RouteTask<VoucherRow> own_code(Context& context, const Request& request) {
   const auto caller = co_await user_or_key(context, request);
-  const auto id = VoucherId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto voucher = co_await attempt(context.market.vouchers.get(*id, context.deadline()));
+  const auto id = co_await path_id<VoucherId>(context, request);
+  const auto voucher = co_await attempt(context.market.vouchers.get(id, context.deadline()));
   if (!voucher && is(voucher.error(), Rejection::not_found)) co_return tl::unexpected{not_found()};
   if (!voucher) co_return tl::unexpected{problem(voucher.error())};
   co_await refuse_unless_allowed(context, caller, Action::manage_show, voucher->state->seller,
                                  /*is_public=*/false);
-  co_return VoucherRow{*id, voucher->version, *voucher->state};
+  co_return VoucherRow{id, voucher->version, *voucher->state};
 }
 
 // GET /api/codes/:id  ->  200 | 401 | 403 | 404 | 503
-Reply get_code(Context& context, const Request& request) {
-  const auto row = co_await own_code(context, request);
+Reply get_code(Context& context, const Request&, const VoucherRow& row) {
   co_return code_response(context, 200, row.id, row.state);
 }
 
 // PUT /api/codes/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
-Reply put_code(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto row = co_await own_code(context, request);
-  const auto form = co_await read_code_form(request.body, &row.state, context.options.validation);
+Reply put_code(Context& context, const Request&, const JsonValue& body, const VoucherRow& row) {
+  const auto form = co_await read_code_form(body, &row.state, context.options.validation);
   const auto in_scope = co_await attempt(refuse_scope(context, row.state.seller, form.terms));
   if (!in_scope && form.terms.is_active)
     co_return in_scope.error();  // any code can be switched off
@@ -151,20 +136,18 @@ Reply put_code(Context& context, const Request& request) {
 
 // POST /api/shows/:id/code {code}  ->  200 | 400 | 404 | 429 | 503
 // It changes nothing. It is a POST so that the code is in no log.
-Reply try_code(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto text = co_await read_typed_code(request.body);
+Reply try_code(Context& context, const Request& request, const JsonValue& body, const ShowId& id) {
+  const auto text = co_await read_typed_code(body);
   std::optional<UserId> user;
   if (const auto session = context.claimed_session(request)) user = session->user;
-  const auto found = co_await typed_code(context, request, user, *id, text);
+  const auto found = co_await typed_code(context, request, user, id, text);
   co_await found.check(context.market.now());
   const auto covered = found.voucher->terms.covered_in(*found.show);
   if (std::ranges::count(covered, true) == 0)
     co_return problem(
-        rejected_as(Rejection::invalid_code, "The code applies to no ticket of this show").value());
-  const FoundShow show{*id, found.show};
+        rejected_as(Rejection::invalid_code, phrase("The code applies to no ticket of this show"))
+            .value());
+  const FoundShow show{id, found.show};
   co_return co_await show_response(context, request, show, 200, found.voucher.get());
 }
 
@@ -173,11 +156,14 @@ Reply try_code(Context& context, const Request& request) {
 
 void add_code_routes(Routes& routes) {
   using namespace code_routes;
-  routes.on("POST", list_path, post_code, replayed_by(post_code))
-      .on("GET", list_path, list_codes)
-      .on("GET", "/api/codes/:id", get_code)
-      .on("PUT", "/api/codes/:id", put_code, replayed_by(get_code))
-      .on("POST", "/api/shows/:id/code", try_code, harmless_repeats);
+  const Route post_code_route{post_code, form_body, allowed_to(Action::manage_show, seller_for)};
+  const Route get_code_route{get_code, own_code};
+  routes.on("POST", "/api/codes", post_code_route, replayed_by(post_code_route))
+      .on("GET", "/api/codes",
+          {list_codes, allowed_to(Action::manage_show, seller_for), Paged{.has_large_rows = true}})
+      .on("GET", "/api/codes/:id", get_code_route)
+      .on("PUT", "/api/codes/:id", {put_code, form_body, own_code}, replayed_by(get_code_route))
+      .on("POST", "/api/shows/:id/code", {try_code, form_body, path_id<ShowId>}, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -17,7 +17,8 @@
 #include "http/requests/reason.hpp"
 #include "http/routes/customers/closing.hpp"
 #include "http/routes/customers/holdings.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/views/problem.hpp"
 
@@ -26,23 +27,22 @@ namespace moderation_routes {
 namespace {
 
 constexpr std::size_t looked_up_rows_max = 200;
-constexpr std::string_view audit_path = "/api/admin/audit";
 
 struct Action {
-  JsonBody body;
+  JsonValue body;
   std::string reason;
 };
 
 // The reason may also be in the query, because some clients cannot send a body with DELETE.
 tl::expected<Action, Response> read_action(const Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) return tl::unexpected{not_authorized()};
-  auto body = customer_body(context, request);
+  auto body = json_body(context, request);
   if (!body) return tl::unexpected{problem(body.error())};
-  std::string given = body->text("reason").value_or("");
+  std::string given = body->as_text("reason").value_or("");
   if (given.empty()) given = request.query_param("reason").value_or("");
   auto reason = read_reason(given);
   if (!reason) return tl::unexpected{problem(Complaints{reason.error()})};
-  return Action{*std::move(body), *std::move(reason)};
+  return Action{*body, *std::move(reason)};
 }
 
 // Called before the action, so that nothing happens unrecorded.
@@ -56,13 +56,12 @@ Task<Seen<AuditEntry>> record(Context& context, const Request& request, AuditAct
 
 // POST /api/admin/lookups {query, reason}  ->  200 | 400 | 401 | 404
 // The query is an order id, a user id or an address. A body keeps it out of access logs.
-Reply look_up(Context& context, const Request& request) {
-  const auto action = co_await read_action(context, request);
-  const std::string query{without_blanks(action.body.text("query").value_or(""))};
+Reply look_up(Context& context, const Request& request, const Action& action) {
+  const std::string query{without_blanks(action.body.as_text("query").value_or(""))};
   const auto id = OrderId::parse(query);
   if (!id && !is_email(query))
     co_return field_error(code::invalid_parameter,
-                          "Enter an order ID, a user ID or an e-mail address", "query");
+                          phrase("Enter an order ID, a user ID or an e-mail address"), "query");
 
   Holdings holdings;
   UserId user;
@@ -119,8 +118,7 @@ Reply replay_account(Context& context, const Request& request) {
 }
 
 // POST /api/admin/accounts/:id/block {reason}, and .../unblock  ->  200 | 400 | 401 | 404
-Reply set_blocked(bool blocked, Context& context, const Request& request) {
-  const auto action = co_await read_action(context, request);
+Reply set_blocked(bool blocked, Context& context, const Request& request, const Action& action) {
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed && (blocked || !account.state.blocked)) co_return not_found();
@@ -141,8 +139,7 @@ Reply set_blocked(bool blocked, Context& context, const Request& request) {
 }
 
 // POST /api/admin/accounts/:id/close {reason}  ->  200 | 400 | 401 | 404 | 409
-Reply close(Context& context, const Request& request) {
-  const auto action = co_await read_action(context, request);
+Reply close(Context& context, const Request& request, const Action& action) {
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
@@ -154,19 +151,17 @@ Reply close(Context& context, const Request& request) {
 }
 
 // DELETE /api/admin/tickets/:id {reason}  ->  204 | 400 | 401 | 404
-Reply take_down(Context& context, const Request& request) {
-  const auto action = co_await read_action(context, request);
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto ticket = co_await context.market.tickets.get(*id, context.deadline());
+Reply take_down(Context& context, const Request& request, const Action& action,
+                const TicketId& id) {
+  const auto ticket = co_await context.market.tickets.get(id, context.deadline());
   const auto version =
-      co_await required_version<Ticket>(context, request, context.market.tickets, *id);
+      co_await required_version<Ticket>(context, request, context.market.tickets, id);
   if (version && *version != ticket.version) {
     const Refusal stale{Rejection::stale_version, ticket.version, {}};
     co_return problem(stale);
   }
-  co_await record(context, request, AuditAction::take_down, id->hex(), action.reason);
-  co_await context.market.admission.take_down(*id, context.deadline());
+  co_await record(context, request, AuditAction::take_down, id.hex(), action.reason);
+  co_await context.market.admission.take_down(id, context.deadline());
   co_return no_content();
 }
 
@@ -200,17 +195,9 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
 }
 
 // GET /api/admin/audit?limit&after  ->  200 | 400 | 401
-Reply list_audit(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const ListScope scope{"audit", context.history()};
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page = co_await attempt(context.market.audit.list(*wanted));
-  if (!page) co_return list_problem(page.error());
-  auto response = private_json(
-      200, json_of([&](JsonWriter& json) { json.array(page->rows, write_audit_row); }));
-  add_next_link(response, request, audit_path, scope, page->next, context.options.pages);
-  co_return response;
+Reply list_audit(Context& context, const Request& request, const Paging& paging) {
+  const auto page = co_await page_from(context.market.audit.list(paging.wanted));
+  co_return paging.response(request, page, write_audit_row);
 }
 
 }  // namespace
@@ -236,17 +223,24 @@ RouteTask<> audit_operator(Context& context, const Request& request, AuditAction
 
 void add_moderation_routes(Routes& routes) {
   const auto blocking = [](bool blocked) {
-    return std::bind_front(moderation_routes::set_blocked, blocked);
+    return Route{std::bind_front(moderation_routes::set_blocked, blocked),
+                 moderation_routes::read_action};
   };
-  routes.on("POST", "/api/admin/lookups", moderation_routes::look_up, harmless_repeats)
+  routes
+      .on("POST", "/api/admin/lookups",
+          {moderation_routes::look_up, moderation_routes::read_action}, harmless_repeats)
       .on("POST", "/api/admin/accounts/:id/block", blocking(true),
           replayed_by(moderation_routes::replay_account))
       .on("POST", "/api/admin/accounts/:id/unblock", blocking(false),
           replayed_by(moderation_routes::replay_account))
-      .on("POST", "/api/admin/accounts/:id/close", moderation_routes::close,
+      .on("POST", "/api/admin/accounts/:id/close",
+          {moderation_routes::close, moderation_routes::read_action},
           replayed_by(moderation_routes::replay_account))
-      .on("DELETE", "/api/admin/tickets/:id", moderation_routes::take_down, Conditions::judged)
-      .on("GET", moderation_routes::audit_path, moderation_routes::list_audit);
+      .on("DELETE", "/api/admin/tickets/:id",
+          {moderation_routes::take_down, moderation_routes::read_action, path_id<TicketId>},
+          Conditions::judged)
+      .on("GET", "/api/admin/audit",
+          {moderation_routes::list_audit, operator_only, Paged{.cursor_scope = "audit"}});
 }
 
 }  // namespace usher::http

@@ -6,6 +6,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/customers/closing.hpp"
 #include "http/routes/customers/holdings.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/views/problem.hpp"
@@ -15,8 +16,7 @@ namespace own_account_routes {
 namespace {
 
 // GET /api/users/me  ->  200 | 401
-Reply view(Context& context, const Request& request) {
-  const auto account = co_await own_account(context, request);
+Reply view(Context&, const Request&, const AccountRow& account) {
   auto text = json_of([&](JsonWriter& json) {
     write_account_fields(json.begin_object(), account.state);
     json.end_object();
@@ -26,20 +26,18 @@ Reply view(Context& context, const Request& request) {
 
 // GET /api/users/me/export?after  ->  200 | 400 | 401 | 429
 // A large account comes in parts, each with a link to the next.
-Reply download(Context& context, const Request& request) {
-  const auto account = co_await own_account(context, request);
+Reply download(Context& context, const Request& request, const AccountRow& account) {
   const UserId& user = account.state.user;
   constexpr std::string_view path = "/api/users/me/export";
   const auto scope = scope_of(context.history(), request, path, user.text);
   PageLimits limits = context.options.pages;
   limits.any_parameters = true;
-  auto page = read_page(request, limits, scope);
-  if (!page) co_return list_problem(page.error());
-  page->limit = Holdings::rows_max;
-  page->client = user.text;
+  auto page = co_await read_page(request, limits, scope);
+  page.limit = Holdings::rows_max;
+  page.client = user.text;
   if (const auto wait_s = context.downloads.refuse(user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
-  auto holdings = co_await holdings_of(context.call_by(user), user, *page);
+  auto holdings = co_await holdings_of(context.call_by(user), user, page);
   const auto payouts =
       co_await attempt(context.market.payments.payout_account(user, context.deadline()));
   if (!payouts && !is(payouts.error(), Rejection::not_found)) co_return problem(payouts.error());
@@ -57,9 +55,8 @@ Reply download(Context& context, const Request& request) {
 }
 
 // DELETE /api/users/me {password}  ->  204 | 400 | 401 | 409 | 429
-Reply remove(Context& context, const Request& request) {
-  const auto body = co_await customer_body(context, request);
-  const auto account = co_await own_account(context, request);
+Reply remove(Context& context, const Request& request, const JsonValue& body,
+             const AccountRow& account) {
   co_await require_password(context, request, body, "password", account);
   co_await close_as(context, account.state.user, account);
   Response response = no_content();
@@ -71,9 +68,9 @@ Reply remove(Context& context, const Request& request) {
 }  // namespace own_account_routes
 
 void add_own_account_routes(Routes& routes) {
-  routes.on("GET", "/api/users/me", own_account_routes::view)
-      .on("DELETE", "/api/users/me", own_account_routes::remove)
-      .on("GET", "/api/users/me/export", own_account_routes::download);
+  routes.on("GET", "/api/users/me", {own_account_routes::view, own_account})
+      .on("DELETE", "/api/users/me", {own_account_routes::remove, json_body, own_account})
+      .on("GET", "/api/users/me/export", {own_account_routes::download, own_account});
 }
 
 }  // namespace usher::http

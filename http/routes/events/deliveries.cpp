@@ -79,9 +79,7 @@ std::optional<Response> refuse_after_wait(const Context& context, const Caller& 
 }
 
 // POST /api/subscriptions/:id/next {limit?, waitMs?}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply post_next(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{"limit", "waitMs"};
-  const auto meant = co_await told_by(context, request, fields);
+Reply post_next(Context& context, const Request& request, const Told& meant) {
   const auto next = co_await read_next(meant.body, context.market.subscriptions.limits());
   auto& door = context.market.subscriptions;
   const auto options = options_for(context, next.wait_ms);
@@ -184,39 +182,36 @@ Response ack_wait_response(DurationMs ack_wait_ms) {
 // What a member says of its leases: 200 when all were heard, else 409 with one entry for each that
 // has ended; the others were heard all the same.
 template <class Make>
-Reply say(Context& context, const Request& request, std::vector<std::string_view> fields,
-          Make make) {
-  const auto meant = co_await told_by(context, request, std::move(fields));
+Reply say(Context& context, const Told& meant, Make make) {
   auto leases = co_await read_leases(meant.body, context.market.subscriptions.limits());
   auto command = co_await make(meant.body, std::move(leases));
   const auto heard = co_await context.market.subscriptions.ask(meant.id, std::move(command),
                                                                context.ask_options());
   Complaints ended;
   for (const auto index : heard.state->refused)
-    ended.push_back(
-        {code::lease_ended, "The lease has ended", "leases[" + std::to_string(index) + "]"});
+    ended.push_back(complaint_of(code::lease_ended, phrase("The lease has ended"),
+                                 "leases[" + std::to_string(index) + "]"));
   if (!ended.empty()) co_return error_response(409, std::move(ended));
   co_return ack_wait_response(heard.state->ack_wait_ms);
 }
 
-Reply replay_answer(Context& context, const Request& request) {
-  auto meant = co_await meant_by(context, request);
+Reply replay_answer(Context& context, const Request&, Meant& meant) {
   co_await look_once(context, meant);
   if (!*meant.known) co_return not_found();
   co_return ack_wait_response((*meant.known)->state->definition.ack_wait_ms);
 }
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_ack(Context& context, const Request& request) {
-  return say(context, request, {"leases"}, [](const nlohmann::json&, std::vector<LeaseId> leases) {
+Reply post_ack(Context& context, const Request&, const Told& meant) {
+  return say(context, meant, [](const JsonValue&, std::vector<LeaseId> leases) {
     return Validated<Delivery::Command>{Delivery::Acknowledge{std::move(leases)}};
   });
 }
 
 // POST /api/subscriptions/:id/nack {leases, pauseMs?}  ->  likewise
-Reply post_nack(Context& context, const Request& request) {
-  return say(context, request, {"leases", "pauseMs"},
-             [&context](const nlohmann::json& body,
+Reply post_nack(Context& context, const Request&, const Told& meant) {
+  return say(context, meant,
+             [&context](const JsonValue& body,
                         std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
                const auto most = context.market.subscriptions.limits().lease_ms_max;
                const auto pause_ms = read_number(body, "pauseMs", 0, most, 0);
@@ -226,12 +221,11 @@ Reply post_nack(Context& context, const Request& request) {
 }
 
 // POST /api/subscriptions/:id/extend {leases}  ->  likewise
-Reply post_extend(Context& context, const Request& request) {
-  return say(context, request, {"leases"},
-             [&context](const nlohmann::json&, std::vector<LeaseId> leases) {
-               const auto most = context.market.subscriptions.limits().lease_ms_max;
-               return Validated<Delivery::Command>{Delivery::Extend{std::move(leases), most}};
-             });
+Reply post_extend(Context& context, const Request&, const Told& meant) {
+  return say(context, meant, [&context](const JsonValue&, std::vector<LeaseId> leases) {
+    const auto most = context.market.subscriptions.limits().lease_ms_max;
+    return Validated<Delivery::Command>{Delivery::Extend{std::move(leases), most}};
+  });
 }
 
 // ---- dead letters
@@ -247,8 +241,7 @@ RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant
 }
 
 // GET /api/subscriptions/:id/letters  ->  200 | 401 | 403 | 404 | 503
-Reply list_letters(Context& context, const Request& request) {
-  const auto meant = co_await meant_by(context, request);
+Reply list_letters(Context& context, const Request&, const Meant& meant) {
   const auto letters = co_await context.market.subscriptions.letters(meant.id);
   const std::size_t shards = shards_of(context);
   co_return private_json(
@@ -269,18 +262,14 @@ Reply list_letters(Context& context, const Request& request) {
 
 // POST /api/subscriptions/:id/letters/settle {event}  ->  204 | 400 | 401 | 403 | 404 | 503
 // Somebody has dealt with it, or gives it up.
-Reply settle_letter(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{"event"};
-  const auto meant = co_await told_by(context, request, fields);
+Reply settle_letter(Context& context, const Request&, const Told& meant) {
   const auto letter = co_await letter_named(context, meant);
   co_return co_await tell<Subscription>(context, meant.id,
                                         Subscription::Settle{letter.shard, letter.place});
 }
 
 // POST /api/subscriptions/:id/letters/resend {event}  ->  204 | 400 | 401 | 403 | 404 | 503
-Reply resend_letter(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{"event"};
-  const auto meant = co_await told_by(context, request, fields);
+Reply resend_letter(Context& context, const Request&, const Told& meant) {
   const auto letter = co_await letter_named(context, meant);
   co_return co_await tell<Delivery>(context, meant.id,
                                     Delivery::SendAgain{letter.shard, letter.place});
@@ -288,8 +277,7 @@ Reply resend_letter(Context& context, const Request& request) {
 
 // GET /api/subscriptions/:id/attempts  ->  200 | 401 | 403 | 404 | 503
 // The last ones of a webhook, since the node has it. What was answered is nobody's business.
-Reply list_attempts(Context& context, const Request& request) {
-  const auto meant = co_await meant_by(context, request);
+Reply list_attempts(Context& context, const Request&, const Meant& meant) {
   const auto known = co_await context.market.subscriptions.ask(
       meant.id, Delivery::Command{Delivery::Attempts{}}, context.ask_options());
   const std::size_t shards = shards_of(context);
@@ -315,15 +303,23 @@ Reply list_attempts(Context& context, const Request& request) {
 }  // namespace
 
 void add_delivery_routes(Routes& routes) {
-  routes.on("POST", "/api/subscriptions/:id/next", post_next, harmless_repeats)
+  const Route replay_answer_route{replay_answer, subscription_in_path};
+  routes
+      .on("POST", "/api/subscriptions/:id/next",
+          {post_next, subscription_with({"limit", "waitMs"})}, harmless_repeats)
       .on("GET", "/api/subscriptions/:id/next", stream_next)
-      .on("POST", "/api/subscriptions/:id/ack", post_ack, replayed_by(replay_answer))
-      .on("POST", "/api/subscriptions/:id/nack", post_nack, replayed_by(replay_answer))
-      .on("POST", "/api/subscriptions/:id/extend", post_extend, replayed_by(replay_answer))
-      .on("GET", "/api/subscriptions/:id/attempts", list_attempts)
-      .on("GET", "/api/subscriptions/:id/letters", list_letters)
-      .on("POST", "/api/subscriptions/:id/letters/resend", resend_letter)
-      .on("POST", "/api/subscriptions/:id/letters/settle", settle_letter);
+      .on("POST", "/api/subscriptions/:id/ack", {post_ack, subscription_with({"leases"})},
+          replayed_by(replay_answer_route))
+      .on("POST", "/api/subscriptions/:id/nack",
+          {post_nack, subscription_with({"leases", "pauseMs"})}, replayed_by(replay_answer_route))
+      .on("POST", "/api/subscriptions/:id/extend", {post_extend, subscription_with({"leases"})},
+          replayed_by(replay_answer_route))
+      .on("GET", "/api/subscriptions/:id/attempts", {list_attempts, subscription_in_path})
+      .on("GET", "/api/subscriptions/:id/letters", {list_letters, subscription_in_path})
+      .on("POST", "/api/subscriptions/:id/letters/resend",
+          {resend_letter, subscription_with({"event"})})
+      .on("POST", "/api/subscriptions/:id/letters/settle",
+          {settle_letter, subscription_with({"event"})});
 }
 
 }  // namespace usher::http

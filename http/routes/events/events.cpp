@@ -53,10 +53,10 @@ std::optional<Complaint> narrow(StreamFilter& filter, const Request& request,
   }
   for (const auto& subject : wanted)
     if (!is_pattern(subject) || !covers(granted, subject))
-      return Complaint{code::invalid_parameter,
-                       "Subject must be one that you may see, such as ticket:created, "
-                       "ticket:* or *",
-                       "subject"};
+      return complaint_of(
+          code::invalid_parameter,
+          phrase("Subject must be one that you may see, such as ticket:created, ticket:* or *"),
+          "subject");
   if (wanted.empty() && granted != std::vector<std::string>{"*"}) wanted = granted;
   if (!wanted.empty())
     filter.subject = [wanted = std::move(wanted)](std::string_view subject) {
@@ -92,10 +92,9 @@ Validated<std::optional<FeedCursor>> read_cursor(const Request& request) {
   if (!text) return std::optional<FeedCursor>{};
   const auto cursor = parse_cursor(*text);
   if (!cursor)
-    return tl::unexpected{Complaints{{code::invalid_cursor,
-                                      "After must be the id of an event, or a cursor from a Link "
-                                      "header",
-                                      "after"}}};
+    return tl::unexpected{Complaints{complaint_of(
+        code::invalid_cursor,
+        phrase("After must be the id of an event, or a cursor from a Link header"), "after")}};
   return cursor;
 }
 
@@ -336,7 +335,8 @@ Reply answer_poll(Context& context, const Request& request, Start start) {
   if (polled.other_history && is_by_number && is_partial(context))
     co_return error_response(
         410, code::history_gone,
-        "This seq is no longer a valid cursor: follow the Link header, or start again from 0");
+        phrase(
+            "This seq is no longer a valid cursor: follow the Link header, or start again from 0"));
   if (polled.other_history) co_return history_gone();
   auto response = json_response(
       200, json_of([&](JsonWriter& json) { json.array(polled.events, write_event); }));

@@ -8,6 +8,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/subscription_codes.hpp"
 #include "http/requests/subscriptions.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/listing.hpp"
 #include "http/views/problem.hpp"
 
@@ -48,7 +49,7 @@ bool reaches(const std::vector<std::string>& granted, const Subscription::State&
 Response beyond_reach() {
   return error_response(
       403, code::scope_missing,
-      "The service token does not grant access to all subjects of the subscription");
+      phrase("The service token does not grant access to all subjects of the subscription"));
 }
 
 RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_view parameter) {
@@ -61,9 +62,10 @@ RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_
   const bool is_possible =
       is_name(meant.id.name) && (meant.id.service.empty() || is_name(meant.id.service));
   if (!is_possible && request.method == "PUT")
-    co_return tl::unexpected{problem(Complaints{
-        {code::invalid_subscription,
-         "The names of a subscription and a service must be 1 to 64 of a-z, 0-9 and -", "name"}})};
+    co_return tl::unexpected{field_error(
+        code::invalid_subscription,
+        phrase("The names of a subscription and a service must be 1 to 64 of a-z, 0-9 and -"),
+        "name")};
   if (!is_possible) co_return tl::unexpected{not_found()};
   if (request.method == "DELETE") co_return meant;  // which shows nothing
   co_await refuse_beyond_reach(context, meant);
@@ -73,10 +75,10 @@ RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_
 RouteTask<Told> told_by(Context& context, const Request& request,
                         std::vector<std::string_view> fields) {
   auto meant = co_await meant_by(context, request);
-  auto body = co_await parse_object(request, context.options.body);
+  auto body = co_await object_body(context, request);
   if (auto fault = fault_of_fields(body, fields))
     co_return tl::unexpected{problem(Complaints{*std::move(fault)})};
-  co_return Told{std::move(meant), std::move(body)};
+  co_return Told{std::move(meant), body};
 }
 
 }  // namespace usher::http

@@ -1,7 +1,6 @@
 // Which subscription a request is about, and whether whoever asks may have to do with it.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,10 +35,20 @@ RouteTask<Meant> meant_by(Context& context, const Request& request,
 
 // The same, and the object that the request brings, of these fields.
 struct Told : Meant {
-  nlohmann::json body;
+  JsonValue body;
 };
 RouteTask<Told> told_by(Context& context, const Request& request,
                         std::vector<std::string_view> fields);
+
+// These two as inputs of a route.
+inline RouteTask<Meant> subscription_in_path(Context& context, const Request& request) {
+  return meant_by(context, request);
+}
+[[nodiscard]] inline auto subscription_with(std::initializer_list<std::string_view> names) {
+  return [fields = std::vector(names)](Context& context, const Request& request) {
+    return told_by(context, request, fields);
+  };
+}
 
 // 204, or why not.
 template <class A>

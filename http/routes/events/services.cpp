@@ -48,8 +48,8 @@ RouteTask<std::optional<Caller>> service_of(Context& context, const Request& req
   if (!token || !token->state->is_in_force(context.market.now()))
     co_return tl::unexpected{not_authorized()};
   if (!token->state->is_for(scope))
-    co_return tl::unexpected{
-        error_response(403, code::scope_missing, "The service token lacks the required scope")};
+    co_return tl::unexpected{error_response(403, code::scope_missing,
+                                            phrase("The service token lacks the required scope"))};
   co_return std::optional{Caller{false, token->state->grant, id}};
 }
 

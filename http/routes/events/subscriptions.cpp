@@ -76,8 +76,7 @@ Reply answer_subscription(Context& context, SubscriptionId id, int status,
 }
 
 // GET /api/subscriptions/:id  ->  200 | 401 | 403 | 404 | 503
-Reply get_subscription(Context& context, const Request& request) {
-  auto meant = co_await meant_by(context, request);
+Reply get_subscription(Context& context, const Request&, Meant& meant) {
   co_return co_await answer_subscription(context, std::move(meant.id), 200);
 }
 
@@ -85,7 +84,8 @@ RouteTask<Subscription::Start> find_start(Context& context, BeginAt begin) {
   const auto gone = [] {
     return tl::unexpected{error_response(
         410, code::history_gone,
-        "The position belongs to a different event history: use another position, or start")};
+        phrase(
+            "The position belongs to a different event history: use another position, or start"))};
   };
   if (begin.from.find('.') != std::string::npos) {
     const auto& names = context.services.feed_names;
@@ -130,9 +130,10 @@ RouteTask<std::string> rotate(Context& context, const Request& request, Subscrip
   const auto rotated = co_await attempt(
       context.market.subscriptions.ask(std::move(id), std::move(command), options));
   if (!rotated && is(rotated.error(), Rejection::already_exists))
-    co_return tl::unexpected{problem(Complaints{
-        {code::invalid_parameter,
-         "OverlapMs must be 0 for now: too many former secrets are still valid", "overlapMs"}})};
+    co_return tl::unexpected{
+        field_error(code::invalid_parameter,
+                    phrase("OverlapMs must be 0 for now: too many former secrets are still valid"),
+                    "overlapMs")};
   if (!rotated) co_return tl::unexpected{problem(rotated.error())};
   co_return secret;
 }
@@ -188,16 +189,14 @@ RouteTask<> refuse_one_more(Context& context, const Making& making) {
   const auto rows = co_await context.market.subscriptions.subscriptions(std::nullopt);
   if (making.count_others(rows) < context.market.subscriptions.limits().subscriptions_max)
     co_return {};
-  co_return tl::unexpected{error_response(409, code::too_many_subscriptions,
-                                          "The subscription limit is reached: delete one first")};
+  co_return tl::unexpected{
+      error_response(409, code::too_many_subscriptions,
+                     phrase("The subscription limit is reached: delete one first"))};
 }
 
 // PUT /api/subscriptions/:id {subjects, url?, from?, ackWaitMs?, inFlightMax?, deliveriesMax?,
 // behindLetters?}  ->  201 | 200 | 400 | 401 | 403 | 409 | 410 | 503
-Reply put_subscription(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{
-      "subjects", "url", "from", "ackWaitMs", "inFlightMax", "deliveriesMax", "behindLetters"};
-  auto meant = co_await told_by(context, request, fields);
+Reply put_subscription(Context& context, const Request& request, Told& meant) {
   const auto& limits = context.market.subscriptions.limits();
   auto definition = co_await read_definition(
       meant.body, limits, context.market.subscriptions.webhooks(), meant.caller.grant.subjects);
@@ -207,7 +206,7 @@ Reply put_subscription(Context& context, const Request& request) {
   const Known& known = *meant.known;
   // Who does not say where it began does not want it elsewhere. With its places: should it be
   // deleted meanwhile this one begins there, too, and not at the beginning of all.
-  const bool says_where = !meant.body.value("from", nlohmann::json{}).is_null();
+  const bool says_where = !meant.body.text_of("from").empty();
   const bool goes_on = known && (!says_where || known->state->may_begin(begin.from));
   Subscription::Start start = goes_on ? known->state->start : Subscription::Start{};
   std::optional<Making> making;
@@ -221,17 +220,17 @@ Reply put_subscription(Context& context, const Request& request) {
       Subscription::Put{std::move(definition), std::move(start), std::move(end)};
   const auto put = co_await attempt(door.ask(meant.id, std::move(command), context.ask_options()));
   if (!put && is(put.error(), Rejection::already_exists))
-    co_return error_response(409, code::subscription_differs,
-                             "The subscription already exists with a different start position, or "
-                             "its subjects were changed too often: delete it first, or replay it");
+    co_return error_response(
+        409, code::subscription_differs,
+        phrase("The subscription already exists with a different start position, or its subjects "
+               "were changed too often: delete it first, or replay it"));
   if (!put) co_return problem(put.error());
   auto secret = co_await draw_first_secret(context, request, meant.id, *put);
   const int status = known ? 200 : 201;
   co_return co_await answer_subscription(context, meant.id, status, std::move(secret));
 }
 
-Reply replay_subscription(Context& context, const Request& request) {
-  const auto meant = co_await meant_by(context, request);
+Reply replay_subscription(Context& context, const Request& request, const Meant& meant) {
   const auto secret = co_await secret_for(context, request, meant.id);
   const std::string shown = secret.is_current ? secret.text : "";
   co_return co_await answer_subscription(context, meant.id, 200, shown);
@@ -243,16 +242,13 @@ Response secret_response(const std::string& secret) {
                       }));
 }
 
-Reply replay_rotation(Context& context, const Request& request) {
-  co_await meant_by(context, request);
+Reply replay_rotation(Context& context, const Request& request, const Meant&) {
   const auto secret = co_await draw_secret(context, request, "whsec_");
   co_return secret_response(secret);
 }
 
 // POST /api/subscriptions/:id/rotate {overlapMs?}  ->  200 {secret} | 400 | 401 | 403 | 404 | 503
-Reply post_rotate(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{"overlapMs"};
-  const auto meant = co_await told_by(context, request, fields);
+Reply post_rotate(Context& context, const Request& request, const Told& meant) {
   constexpr DurationMs day = 86'400'000;
   const auto overlap_ms = co_await read_number(meant.body, "overlapMs", 0, 7 * day, day);
   const auto secret = co_await rotate(context, request, meant.id, overlap_ms);
@@ -260,15 +256,12 @@ Reply post_rotate(Context& context, const Request& request) {
 }
 
 // DELETE /api/subscriptions/:id  ->  204 | 401 | 403 | 404 | 503
-Reply delete_subscription(Context& context, const Request& request) {
-  const auto meant = co_await meant_by(context, request);
+Reply delete_subscription(Context& context, const Request&, const Meant& meant) {
   co_return co_await tell<Subscription>(context, meant.id, Subscription::Delete{});
 }
 
 // POST /api/subscriptions/:id/replay {from?}  ->  204 | 400 | 401 | 403 | 404 | 410 | 503
-Reply post_replay(Context& context, const Request& request) {
-  const std::vector<std::string_view> fields{"from"};
-  const auto meant = co_await told_by(context, request, fields);
+Reply post_replay(Context& context, const Request&, const Told& meant) {
   auto begin = co_await read_start(meant.body);
   auto start = co_await find_start(context, std::move(begin));
   Subscription::Command command = Subscription::Replay{std::move(start)};
@@ -279,11 +272,15 @@ Reply post_replay(Context& context, const Request& request) {
 
 void add_subscription_routes(Routes& routes) {
   routes.on("GET", "/api/subscriptions", list_subscriptions)
-      .on("GET", "/api/subscriptions/:id", get_subscription)
-      .on("PUT", "/api/subscriptions/:id", put_subscription, replayed_by(replay_subscription))
-      .on("DELETE", "/api/subscriptions/:id", delete_subscription)
-      .on("POST", "/api/subscriptions/:id/replay", post_replay)
-      .on("POST", "/api/subscriptions/:id/rotate", post_rotate, replayed_by(replay_rotation));
+      .on("GET", "/api/subscriptions/:id", {get_subscription, subscription_in_path})
+      .on("PUT", "/api/subscriptions/:id",
+          {put_subscription, subscription_with({"subjects", "url", "from", "ackWaitMs",
+                                                "inFlightMax", "deliveriesMax", "behindLetters"})},
+          replayed_by({replay_subscription, subscription_in_path}))
+      .on("DELETE", "/api/subscriptions/:id", {delete_subscription, subscription_in_path})
+      .on("POST", "/api/subscriptions/:id/replay", {post_replay, subscription_with({"from"})})
+      .on("POST", "/api/subscriptions/:id/rotate", {post_rotate, subscription_with({"overlapMs"})},
+          replayed_by({replay_rotation, subscription_in_path}));
 }
 
 }  // namespace usher::http

@@ -8,13 +8,12 @@
 #include "http/front/json.hpp"
 #include "http/requests/subscriptions.hpp"
 #include "http/routes/events/services.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace {
-
-constexpr std::string_view tokens_path = "/api/admin/tokens";
 
 void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State& token,
                  std::string_view secret = {}) {
@@ -33,35 +32,23 @@ void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State&
 }
 
 // GET /api/admin/tokens?limit&after  ->  200 | 400 | 401 | 404 | 503
-Reply list_tokens(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-
-  const ListScope scope{std::string{tokens_path}, context.history()};
-  auto page_request = read_page(request, context.options.pages, scope);
-  if (!page_request) co_return list_problem(page_request.error());
-  const auto page = co_await attempt(context.market.subscriptions.tokens(*page_request));
-  if (!page) co_return list_problem(page.error());
-  auto response = private_json(200, json_of([&](JsonWriter& json) {
-                                 json.array(page->rows, [](JsonWriter& each, const auto& row) {
-                                   write_token(each, row.id, row.state);
-                                 });
-                               }));
-  add_next_link(response, request, tokens_path, scope, page->next, context.options.pages);
-  co_return response;
+Reply list_tokens(Context& context, const Request& request, const Paging& paging) {
+  const auto page = co_await page_from(context.market.subscriptions.tokens(paging.wanted));
+  co_return paging.response(request, page, [](JsonWriter& each, const auto& row) {
+    write_token(each, row.id, row.state);
+  });
 }
 
 // POST /api/admin/tokens {service, subjects?, scopes?, expiresInMs?}  ->  201 | 400 | 401 | 404 |
 // 409 | 503. The only answer that has the token.
 Reply post_token(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-
   auto unknown = unknown_parameters(request, {});
   if (!unknown.empty()) co_return problem(std::move(unknown));
-  const auto body = co_await parse_object(request, context.options.body);
+  const auto body = co_await object_body(context, request);
   auto grant = co_await read_grant(body, context.market.now());
   if (!all_nodes_read_scopes(grant.scopes))
-    co_return error_response(409,
-                             "Not all nodes support the scope cluster yet: upgrade them first");
+    co_return error_response(
+        409, phrase("Not all nodes support the scope cluster yet: upgrade them first"));
   const auto secret = co_await draw_secret(context, request, token_prefix);
   const TokenId id = id_of_token(secret);
   ServiceToken::Command command = ServiceToken::Issue{std::move(grant)};
@@ -76,7 +63,6 @@ Reply post_token(Context& context, const Request& request) {
 
 // DELETE /api/admin/tokens/:id  ->  204 | 401 | 404 | 503
 Reply delete_token(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   TokenId id;
   const auto bytes = from_hex(request.path_param("id"));
   if (!bytes || bytes->size() != id.bytes.size()) co_return not_found();
@@ -90,9 +76,10 @@ Reply delete_token(Context& context, const Request& request) {
 }  // namespace
 
 void add_token_routes(Routes& routes) {
-  routes.on("GET", tokens_path, list_tokens)
-      .on("POST", tokens_path, post_token, replayed_by(post_token))
-      .on("DELETE", "/api/admin/tokens/:id", delete_token);
+  const Route post_token_route{post_token, operator_only};
+  routes.on("GET", "/api/admin/tokens", {list_tokens, operator_only, Paged{}})
+      .on("POST", "/api/admin/tokens", post_token_route, replayed_by(post_token_route))
+      .on("DELETE", "/api/admin/tokens/:id", {delete_token, operator_only});
 }
 
 }  // namespace usher::http

@@ -6,6 +6,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/views/identity/shop_view.hpp"
 #include "http/views/shows/description_html.hpp"
 #include "http/views/shows/picture_problem.hpp"
@@ -73,28 +74,23 @@ Reply set_part(Context& context, const Request& request, ShopPart part, std::str
 }
 
 // PUT /api/admin/shop {name?, colour?, email?, phone?}  ->  200 | 400 | 401 | 503
-Reply put_details(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  co_await parse_body(request, context.options.body);
-  const auto details = co_await read_shop_details(request.body);
+Reply put_details(Context& context, const Request& request, const JsonValue& body) {
+  const auto details = co_await read_shop_details(body);
   const ShopIdentity::Command command = ShopIdentity::SetDetails{details};
   co_return co_await audited(context, request, "details",
                              context.market.identity.change(context.call_by({}), command));
 }
 
 // PUT /api/admin/shop/pages/:name {text}  ->  200 | 400 | 401 | 404 | 503
-Reply put_page(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  co_await parse_body(request, context.options.body);
+Reply put_page(Context& context, const Request& request, const JsonValue& body) {
   const auto part = page_in(request);
   if (!part) co_return not_found();
-  const auto text = co_await read_legal_text(request.body);
+  const auto text = co_await read_legal_text(body);
   co_return co_await set_part(context, request, *part, text);
 }
 
 // PUT /api/admin/shop/logo, and DELETE  ->  200 | 400 | 401 | 413 | 415 | 501 | 503
 Reply change_logo(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const auto logo = std::make_shared<tl::expected<std::string, PictureFault>>();
   if (request.method == "PUT") {
     if (const auto plausible = check_picture(request.body); !plausible)
@@ -113,14 +109,15 @@ Reply change_logo(Context& context, const Request& request) {
 
 void add_identity_routes(Routes& routes) {
   using namespace shop_routes;
+  const Route change_logo_route{change_logo, operator_only};
   const Repeats as_it_is = replayed_by(get_shop);
   routes.on("GET", "/api/shop", get_shop)
       .on("GET", "/api/shop/logo", get_logo)
       .on("GET", "/api/shop/pages/:name", get_page)
-      .on("PUT", "/api/admin/shop", put_details, as_it_is)
-      .on("PUT", "/api/admin/shop/pages/:name", put_page, as_it_is)
-      .on("PUT", "/api/admin/shop/logo", change_logo, as_it_is)
-      .on("DELETE", "/api/admin/shop/logo", change_logo, as_it_is);
+      .on("PUT", "/api/admin/shop", {put_details, operator_only, form_body}, as_it_is)
+      .on("PUT", "/api/admin/shop/pages/:name", {put_page, operator_only, form_body}, as_it_is)
+      .upload("/api/admin/shop/logo", change_logo_route, as_it_is)
+      .on("DELETE", "/api/admin/shop/logo", change_logo_route, as_it_is);
 }
 
 }  // namespace usher::http

@@ -6,8 +6,9 @@
 #include "http/front/json.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/invoices/period.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
@@ -23,8 +24,7 @@ constexpr std::size_t report_page_rows = 2'000;
 
 // GET /api/seller/invoice-details  ->  200 | 401 | 403 | 503
 // Its fields are empty until the seller has entered them.
-Reply get_details(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_sale);
+Reply get_details(Context& context, const Request&, const UserId& seller) {
   const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   co_return private_json(200,
@@ -32,41 +32,36 @@ Reply get_details(Context& context, const Request& request) {
 }
 
 // PUT /api/seller/invoice-details  ->  200 | 400 | 401 | 403 | 412 | 503
-Reply put_details(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_invoices);
+Reply put_details(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
   const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const auto current = known ? known->state->details : Invoicer::Details{};
-  const auto details = co_await read_invoice_details(request.body, current);
+  const auto details = co_await read_invoice_details(body, current);
   const Invoicer::Command set = Invoicer::SetDetails{details};
   const auto saved = co_await context.market.invoices.ask(seller, set, context.ask_options());
   co_return private_json(200, invoice_details_json(saved.state->details));
 }
 
 // GET /api/seller/invoices?from&to&timeZone&limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-Reply list_documents(Context& context, const Request& request) {
-  const auto period = co_await period_for(context, request, Action::view_money);
+Reply list_documents(Context& context, const Request& request, const ReportPeriod& period) {
   PageLimits limits = context.options.pages;
   limits.any_parameters = true;  // period_for() has checked them
   const auto scope = scope_of(context.history(), request, list_path, period.times.seller.text);
-  const auto wanted = read_page(request, limits, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page = co_await attempt(context.market.invoices.documents_in(period.times, *wanted));
-  if (!page) co_return list_problem(page.error());
+  const auto wanted = co_await read_page(request, limits, scope);
+  const auto page = co_await page_from(context.market.invoices.documents_in(period.times, wanted));
   const auto write = [&](JsonWriter& json, const DocumentSummary& document) {
     write_document(json, document, context.options.currency());
   };
   auto response =
-      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
-  if (page->next)
+      private_json(200, json_of([&](JsonWriter& json) { json.array(page.rows, write); }));
+  if (page.next)
     response.header(
         "Link",
         next_link(list_path, {{"from", period.from},
                               {"to", period.to},
                               {"timeZone", period.time_zone},
                               {"limit", std::string{request.query_param("limit").value_or("")}},
-                              {"after", cursor_in(scope, *page->next)}}));
+                              {"after", cursor_in(scope, *page.next)}}));
   co_return response;
 }
 
@@ -84,8 +79,7 @@ RouteTask<> each_document(Context& context, SellerPeriod period, DocumentVisit v
 }
 
 // GET /api/seller/invoices.csv?from&to&timeZone&separator  ->  200 | 400 | 401 | 403 | 429 | 503
-Reply export_documents(Context& context, const Request& request) {
-  const auto period = co_await period_for(context, request, Action::view_money);
+Reply export_documents(Context& context, const Request& request, const ReportPeriod& period) {
   const auto separator = co_await read_separator(request);
   DocumentsCsv csv{context.options.currency(), separator, period.time_zone};
   co_await each_document(context, period.times, std::bind_front(&DocumentsCsv::add, &csv));
@@ -93,8 +87,7 @@ Reply export_documents(Context& context, const Request& request) {
 }
 
 // GET /api/seller/tax-report?from&to&timeZone  ->  200 | 400 | 401 | 403 | 429 | 503
-Reply get_tax_report(Context& context, const Request& request) {
-  const auto period = co_await period_for(context, request, Action::view_money);
+Reply get_tax_report(Context& context, const Request&, const ReportPeriod& period) {
   const PageRequest one{1, {}, period.times.seller.text};
   const auto waiting = co_await context.market.invoices.orders_to_bill(period.times.seller, one);
   TaxReport report;
@@ -123,8 +116,7 @@ std::string file_name_of(const Document& document) {
 }
 
 // GET /api/orders/:id/invoices/:position/pdf  ->  200 | 401 | 403 | 404 | 429 | 503
-Reply download_document(Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
+Reply download_document(Context& context, const Request& request, const SaleAccess& sale) {
   co_await refuse_download(context, sale.caller);
   const Document* document = document_at(*sale.order.state, request.path_param("position"));
   if (!document) co_return not_found();
@@ -138,12 +130,17 @@ Reply download_document(Context& context, const Request& request) {
 
 void add_invoice_routes(Routes& routes) {
   using namespace invoice_routes;
-  routes.on("GET", "/api/seller/invoice-details", get_details)
-      .on("PUT", "/api/seller/invoice-details", put_details, replayed_by(get_details))
-      .on("GET", list_path, list_documents)
-      .on("GET", "/api/seller/invoices.csv", export_documents)
-      .on("GET", "/api/seller/tax-report", get_tax_report)
-      .on("GET", "/api/orders/:id/invoices/:position/pdf", download_document);
+  const Route get_details_route{get_details, allowed_to(Action::view_sale, seller_for)};
+  routes.on("GET", "/api/seller/invoice-details", get_details_route)
+      .on("PUT", "/api/seller/invoice-details",
+          {put_details, form_body, allowed_to(Action::manage_invoices, seller_for)},
+          replayed_by(get_details_route))
+      .on("GET", list_path, {list_documents, allowed_to(Action::view_money, period_for)})
+      .on("GET", "/api/seller/invoices.csv",
+          {export_documents, allowed_to(Action::view_money, period_for)})
+      .on("GET", "/api/seller/tax-report",
+          {get_tax_report, allowed_to(Action::view_money, period_for)})
+      .on("GET", "/api/orders/:id/invoices/:position/pdf", {download_document, access_sale});
 }
 
 }  // namespace usher::http

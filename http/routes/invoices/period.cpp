@@ -16,24 +16,24 @@ namespace {
 Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::string zone) {
   Complaints complaints =
       unknown_parameters(request, {"from", "to", "timeZone", "separator", "limit", "after"});
-  const auto complain = [&](const std::string& message, const char* field) {
-    complaints.push_back({code::invalid_parameter, message, field});
+  const auto complain = [&](const Phrase& message, const char* field) {
+    complaints.push_back(complaint_of(code::invalid_parameter, message, field));
   };
   ReportPeriod period{{std::move(seller)},
                       std::string{request.query_param("from").value_or("")},
                       std::string{request.query_param("to").value_or("")},
                       std::move(zone)};
   if (!is_time_zone(period.time_zone)) {
-    complain("Time zone must be an IANA name such as Europe/Berlin", "timeZone");
+    complain(phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone");
     return tl::unexpected{std::move(complaints)};
   }
   const auto from = start_of_day(period.from, period.time_zone);
   const auto until = start_of_day(period.to, period.time_zone, 1);
-  if (!from) complain("From must be a date such as 2027-06-01", "from");
-  if (!until) complain("To must be a date such as 2027-06-30", "to");
+  if (!from) complain(phrase("From must be a date such as 2027-06-01"), "from");
+  if (!until) complain(phrase("To must be a date such as 2027-06-30"), "to");
   if (from && until &&
       (*until <= *from || until > start_of_day(period.from, period.time_zone, period_days_max)))
-    complain("A report covers 1 to " + std::to_string(period_days_max) + " days", "to");
+    complain(phrase("A report covers 1 to {0} days", period_days_max), "to");
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   period.times.from = from.value();
   period.times.until = until.value();

@@ -10,6 +10,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/views/problem.hpp"
@@ -30,29 +31,24 @@ constexpr std::array<KnownInstruction, 3> known_instructions{
 
 tl::expected<KnownInstruction, Response> read_instruction(const Context& context,
                                                           const Request& request) {
-  if (!is_operator(context.options.auth, request)) return tl::unexpected{not_authorized()};
-  static constexpr std::array<std::string_view, 1> names{"instruction"};
-  BodyRules rules = context.options.body;
-  rules.names = names;
-  const auto body = parse_body(request, rules);
+  const auto body = json_body(context, request);
   if (!body) return tl::unexpected{problem(body.error())};
   for (const KnownInstruction& known : known_instructions)
-    if (body->text("instruction").value_or("") == known.name) return known;
+    if (body->as_text("instruction").value_or("") == known.name) return known;
   return tl::unexpected{field_error(code::invalid_instruction,
-                                    "Instruction must be pay, release or accept", "instruction")};
+                                    phrase("Instruction must be pay, release or accept"),
+                                    "instruction")};
 }
 
 // POST /api/admin/orders/:id/instructions {instruction, reason}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-Reply post_for_order(Context& context, const Request& request) {
-  const auto told = co_await read_instruction(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  co_await context.market.orders.get(*id, context.deadline());
-  co_await refuse_unless_audited(context, request, told.action, id->hex());
+Reply post_for_order(Context& context, const Request& request, const KnownInstruction& told,
+                     const OrderId& id) {
+  co_await context.market.orders.get(id, context.deadline());
+  co_await refuse_unless_audited(context, request, told.action, id.hex());
   const auto order =
-      co_await instruct_order(context.call_by(Principal::the_operator()), *id, told.instruction);
-  co_return co_await render_sale(context, *id, order, {.is_seller = true, .is_operator = true});
+      co_await instruct_order(context.call_by(Principal::the_operator()), id, told.instruction);
+  co_return co_await render_sale(context, id, order, {.is_seller = true, .is_operator = true});
 }
 
 // Work of many steps may have taken effect before one of them failed.
@@ -70,15 +66,13 @@ Response changed_orders(std::size_t count) {
 
 // POST /api/admin/shows/:id/instructions {instruction, reason}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-Reply post_for_show(Context& context, const Request& request) {
-  const auto told = co_await read_instruction(context, request);
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  co_await context.market.shows.get(*id, context.deadline());
-  co_await refuse_unless_audited(context, request, told.action, id->hex());
+Reply post_for_show(Context& context, const Request& request, const KnownInstruction& told,
+                    const ShowId& id) {
+  co_await context.market.shows.get(id, context.deadline());
+  co_await refuse_unless_audited(context, request, told.action, id.hex());
   end_turn(request);
   const auto changed = co_await attempt(
-      instruct_show(context.call_by(Principal::the_operator()), *id, told.instruction));
+      instruct_show(context.call_by(Principal::the_operator()), id, told.instruction));
   co_return changed ? changed_orders(*changed) : partly_done(changed.error());
 }
 
@@ -86,7 +80,6 @@ Reply replay_for_show(Context&, const Request&) { co_return changed_orders(0); }
 
 // POST /api/admin/payouts  ->  204 | 400 | 401 | 409 | 503
 Reply post_payouts(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!context.options.connect) co_return without_connect();
   end_turn(request);
   const auto settled =
@@ -99,11 +92,16 @@ Reply post_payouts(Context& context, const Request& request) {
 
 void add_instruction_routes(Routes& routes) {
   routes
-      .on("POST", "/api/admin/orders/:id/instructions", instruction_routes::post_for_order,
+      .on("POST", "/api/admin/orders/:id/instructions",
+          {instruction_routes::post_for_order, operator_only, instruction_routes::read_instruction,
+           path_id<OrderId>},
           replayed_by(replay_sale))
-      .on("POST", "/api/admin/shows/:id/instructions", instruction_routes::post_for_show,
+      .on("POST", "/api/admin/shows/:id/instructions",
+          {instruction_routes::post_for_show, operator_only, instruction_routes::read_instruction,
+           path_id<ShowId>},
           replayed_by(instruction_routes::replay_for_show))
-      .on("POST", "/api/admin/payouts", instruction_routes::post_payouts, harmless_repeats);
+      .on("POST", "/api/admin/payouts", {instruction_routes::post_payouts, operator_only},
+          harmless_repeats);
 }
 
 }  // namespace usher::http

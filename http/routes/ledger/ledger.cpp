@@ -5,8 +5,9 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/ledger/overview.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/paging.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -20,26 +21,21 @@ constexpr int page_parts_max = 64;
 constexpr std::uint64_t page_records = 16'384;  // most records of the journal have no entry
 
 // GET /api/admin/ledger  ->  200 | 401 | 503
-Reply get_ledger(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+Reply get_ledger(Context& context, const Request&) {
   const auto overview = co_await read_overview(context.call_by(Principal::the_operator()),
                                                /*was_restored=*/context.history() != 0);
   co_return private_json(200, overview_json(overview, context.options.currency()));
 }
 
 // GET /api/admin/ledger/{debts,disputes,held,stranded}  ->  200 | 400 | 401 | 410 | 503
-Reply get_list(MoneyList list, std::string_view path, Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const ListScope scope{std::string{path}, context.history()};
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
+Reply get_list(MoneyList list, Context& context, const Request& request, const Paging& paging) {
   const UserId any_payee;
-  const auto page = co_await attempt(context.market.ledger.orders_in(list, any_payee, *wanted));
-  if (!page) co_return list_problem(page.error());
+  const auto page =
+      co_await page_from(context.market.ledger.orders_in(list, any_payee, paging.wanted));
   const HoldingLimit limit{context.options.holding_limit_ms};
-  auto response = private_json(200, money_list_json(list, page->rows, limit, context.market.now(),
+  auto response = private_json(200, money_list_json(list, page.rows, limit, context.market.now(),
                                                     context.options.currency()));
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
@@ -63,16 +59,13 @@ std::optional<EntryPlace> parse_entry_place(const std::string& text) {
 
 // GET /api/admin/ledger/entries?after  ->  200 | 400 | 401 | 410 | 503
 Reply list_entries(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (auto unknown = unknown_parameters(request, {"after"}); !unknown.empty())
     co_return problem(std::move(unknown));
   const ListScope scope{std::string{entries_path}, context.history()};
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
+  const auto wanted = co_await read_page(request, context.options.pages, scope);
   const LedgerService& ledger = context.market.ledger;
-  const auto first = parse_entry_place(wanted->after.value_or(EntryPlace{}.text()));
-  if (!first || first->shard >= ledger.shard_count())
-    co_return list_problem(rejected_as(Rejection::not_found).value());
+  const auto first = parse_entry_place(wanted.after.value_or(EntryPlace{}.text()));
+  if (!first || first->shard >= ledger.shard_count()) co_return unknown_cursor();
 
   EntryPlace place = *first;
   std::string body;
@@ -103,14 +96,15 @@ Reply list_entries(Context& context, const Request& request) {
 
 void add_ledger_routes(Routes& routes) {
   const auto add_list = [&routes](MoneyList list, std::string_view path) {
-    routes.on("GET", path, std::bind_front(ledger_routes::get_list, list, path));
+    routes.on("GET", path,
+              {std::bind_front(ledger_routes::get_list, list), operator_only, Paged{}});
   };
   add_list(MoneyList::debts, "/api/admin/ledger/debts");
   add_list(MoneyList::disputes, "/api/admin/ledger/disputes");
   add_list(MoneyList::held, "/api/admin/ledger/held");
   add_list(MoneyList::stranded, "/api/admin/ledger/stranded");
-  routes.on("GET", "/api/admin/ledger", ledger_routes::get_ledger)
-      .on("GET", ledger_routes::entries_path, ledger_routes::list_entries);
+  routes.on("GET", "/api/admin/ledger", {ledger_routes::get_ledger, operator_only})
+      .on("GET", ledger_routes::entries_path, {ledger_routes::list_entries, operator_only});
 }
 
 }  // namespace usher::http

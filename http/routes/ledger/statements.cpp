@@ -1,6 +1,7 @@
 // A payee's balance and statements, for the payee and the operator.
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/ledger/statement_view.hpp"
 #include "http/views/problem.hpp"
@@ -10,8 +11,7 @@ namespace statement_routes {
 namespace {
 
 // GET /api/seller/balance  ->  200 | 401 | 503
-Reply get_balance(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_money);
+Reply get_balance(Context& context, const Request&, const UserId& seller) {
   const LedgerService& ledger = context.market.ledger;
   const auto payee = co_await attempt(ledger.get_payee(seller, context.deadline()));
   if (!payee && !is(payee.error(), Rejection::not_found)) co_return problem(payee.error());
@@ -28,15 +28,13 @@ Reply statements_of(Context& context, UserId payee) {
 }
 
 // GET /api/seller/statements  ->  200 | 401 | 503
-Reply get_own_statements(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_money);
+Reply get_own_statements(Context& context, const Request&, const UserId& seller) {
   co_return co_await statements_of(context, seller);
 }
 
 // GET /api/admin/accounts/:id/statements  ->  200 | 401 | 503
 // A seller whose session was signed elsewhere has no account, so none is looked up.
 Reply get_account_statements(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   const UserId payee{std::string{request.path_param("id")}};
   co_return co_await statements_of(context, payee);
 }
@@ -45,9 +43,13 @@ Reply get_account_statements(Context& context, const Request& request) {
 }  // namespace statement_routes
 
 void add_statement_routes(Routes& routes) {
-  routes.on("GET", "/api/seller/balance", statement_routes::get_balance)
-      .on("GET", "/api/seller/statements", statement_routes::get_own_statements)
-      .on("GET", "/api/admin/accounts/:id/statements", statement_routes::get_account_statements);
+  routes
+      .on("GET", "/api/seller/balance",
+          {statement_routes::get_balance, allowed_to(Action::view_money, seller_for)})
+      .on("GET", "/api/seller/statements",
+          {statement_routes::get_own_statements, allowed_to(Action::view_money, seller_for)})
+      .on("GET", "/api/admin/accounts/:id/statements",
+          {statement_routes::get_account_statements, operator_only});
 }
 
 }  // namespace usher::http

@@ -18,7 +18,8 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sales/seller_account.hpp"
@@ -54,8 +55,9 @@ tl::expected<Age, Response> age_for(const Context& context, const Request& reque
   const auto wanted = request.query_param("consistency").value_or("linearizable");
   if (wanted == "linearizable") return Age{};
   if (wanted != "stale")
-    return tl::unexpected{problem(Complaints{
-        {code::invalid_parameter, "Consistency must be linearizable or stale", "consistency"}})};
+    return tl::unexpected{field_error(code::invalid_parameter,
+                                      phrase("Consistency must be linearizable or stale"),
+                                      "consistency")};
   const auto lag_ms = context.market.tickets.lag_ms();
   if (!lag_ms) return tl::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
   return (*lag_ms + second - 1) / second;
@@ -100,88 +102,75 @@ Task<RenderedPage> page_for_sale(Context& context, FirstPages& first_pages, Tick
 }
 
 // GET /api/tickets?limit&after&q&sort&consistency  ->  200 | 400 | 410 | 503
-Reply list_tickets(FirstPages& first_pages, Context& context, const Request& request) {
+Reply list_tickets(FirstPages& first_pages, Context& context, const Request& request,
+                   bool may_be_partial) {
   const auto& limits = context.options.pages;
   const auto scope = scope_of(context.history(), request, "/api/tickets");
-  auto search = read_search(request, limits, scope);
-  if (!search) co_return list_problem(search.error());
+  auto search = co_await read_search(request, limits, scope);
   const auto age = co_await age_for(context, request);
-  search->may_be_stale = age.has_value();
-  search->page.may_be_partial = prefers_partial(request);
-  auto page = co_await attempt(page_for_sale(context, first_pages, std::move(*search)));
-  if (!page) co_return list_problem(page.error());
-  auto response = std::move(page->response);
-  add_next_link(response, request, "/api/tickets", scope, page->next, limits);
+  search.may_be_stale = age.has_value();
+  search.page.may_be_partial = may_be_partial;
+  auto page = co_await page_from(page_for_sale(context, first_pages, std::move(search)));
+  auto response = std::move(page.response);
+  add_next_link(response, request, "/api/tickets", scope, page.next, limits);
   co_return of_age(age, std::move(response));
 }
 
 // GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 410 | 503
-Reply list_my_tickets(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_draft);
-  const auto& limits = context.options.pages;
-  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", seller.text);
-  auto page_request = read_page(request, limits, scope);
-  if (!page_request) co_return list_problem(page_request.error());
-  page_request->may_be_partial = prefers_partial(request);
-  const auto page =
-      co_await attempt(context.market.tickets.tickets_of(seller, std::move(*page_request)));
-  if (!page) co_return list_problem(page.error());
-  auto response = ticket_list(context.options.currency(), *page);
+Reply list_my_tickets(Context& context, const Request& request, const UserId& seller,
+                      const Paging& paging) {
+  const auto page = co_await page_from(context.market.tickets.tickets_of(seller, paging.wanted));
+  auto response = ticket_list(context.options.currency(), page);
   response.header("Cache-Control", "private, no-cache");
-  add_next_link(response, request, "/api/tickets/mine", scope, page->next, limits);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
 // GET /api/tickets/:id?consistency  ->  200 | 400 | 404 | 503
-Reply get_ticket(Context& context, const Request& request) {
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply get_ticket(Context& context, const Request& request, const TicketId& id) {
   const auto age = co_await age_for(context, request);
   Answered<Seen<Ticket>> ticket;
-  if (auto known = context.market.tickets.peek(*id)) {
+  if (auto known = context.market.tickets.peek(id)) {
     ticket = *std::move(known);
   } else {
-    auto asking = age ? context.market.tickets.get_stale(*id, context.deadline())
-                      : context.market.tickets.get(*id, context.deadline());
+    auto asking = age ? context.market.tickets.get_stale(id, context.deadline())
+                      : context.market.tickets.get(id, context.deadline());
     ticket = co_await attempt(std::move(asking));
   }
   if (!ticket) co_return of_age(age, problem(ticket.error()));
   if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(age, not_found());
-  co_return of_age(age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
+  co_return of_age(age, ticket_response(context, 200, id, ticket->version, *ticket->state));
 }
 
 // GET /api/tickets/:id/history?limit&after  ->  200 | 400 | 404 | 503
-Reply get_ticket_history(Context& context, const Request& request) {
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto page = co_await read_history_page(request, context.options.pages);
+Reply get_ticket_history(Context& context, const Request& request, const TicketId& id,
+                         const HistoryPage& page) {
   const Piece piece{page.after, page.limit, client_key(request.client)};
-  auto entries = co_await context.market.tickets.history(*id, piece);
+  auto entries = co_await context.market.tickets.history(id, piece);
   // Events after a takedown have no title to hide, so only a later one needs to be looked for.
   bool is_hidden = !entries.empty() && entries.back().state.taken_down;
   if (entries.empty() || entries.size() == page.limit) {
-    const auto ticket = co_await context.market.tickets.get(*id, context.deadline());
+    const auto ticket = co_await context.market.tickets.get(id, context.deadline());
     is_hidden = ticket.state->taken_down;
   }
   if (is_hidden)
     for (auto& entry : entries) entry.state.listing.title = Ticket::removed_title;
   const auto write_one = [&](JsonWriter& json, const HistoryEntry<Ticket>& entry) {
-    write_entry(json, *id, entry, context.options.currency());
+    write_entry(json, id, entry, context.options.currency());
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(entries, write_one); }));
   if (entries.size() == page.limit)
     response.header("Link",
-                    next_link("/api/tickets/" + id->hex() + "/history",
+                    next_link("/api/tickets/" + id.hex() + "/history",
                               {{"limit", std::to_string(page.limit)},
                                {"after", std::to_string(outside(entries.back().version))}}));
   co_return response;
 }
 
 // POST /api/tickets {title, price}  ->  201 | 400 | 401 | 422 | 503
-Reply post_ticket(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+Reply post_ticket(Context& context, const Request& request, const JsonValue& body,
+                  const UserId& seller) {
   const auto offered = co_await validate_offer(body, context.options.validation, OfferRule::create);
   if (context.options.sellers_need_approval)
     co_await require_approval(context.call_by(seller), seller, "");
@@ -268,17 +257,15 @@ RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& req
 }
 
 // PUT /api/tickets/:id {title, price}  ->  200 | 400 | 401 | 404 | 412 | 422 | 503
-Reply put_ticket(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_listing);
+Reply put_ticket(Context& context, const Request& request, const JsonValue& body,
+                 const UserId& seller) {
   const auto offer = co_await validate_offer(body, context.options.validation, OfferRule::update);
-  const auto conditions = co_await conditions_of(request, context.history());
+  const auto conditions = co_await write_conditions(context, request);
   auto key = co_await key_where(context.options.keys_on_every_write, request,
                                 context.options.idempotency_key_length_max);
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+  const auto id = co_await path_id<TicketId>(context, request);
   const auto version =
-      co_await attempt(version_to_write<Ticket>(context, context.market.tickets, *id, conditions));
+      co_await attempt(version_to_write<Ticket>(context, context.market.tickets, id, conditions));
   // A repeat is not to be judged by what the first request has made of the ticket.
   const bool may_be_repeat = !version && key && version.error().status == 412;
   if (!version && !may_be_repeat) co_return version.error();
@@ -288,32 +275,29 @@ Reply put_ticket(Context& context, const Request& request) {
                            .if_version = version ? *version : std::optional{never}};
   Answered<Seen<Ticket>> ticket;
   if (key)
-    ticket = co_await edit_once(context, request, *key, *id, std::move(edit), options.if_version);
+    ticket = co_await edit_once(context, request, *key, id, std::move(edit), options.if_version);
   else
-    ticket = co_await attempt(context.market.tickets.ask(*id, std::move(edit), options));
+    ticket = co_await attempt(context.market.tickets.ask(id, std::move(edit), options));
   if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
     co_return version.error();
   if (!ticket) co_return problem(ticket.error());
-  co_return ticket_response(context, 200, *id, ticket->version, *ticket->state);
+  co_return ticket_response(context, 200, id, ticket->version, *ticket->state);
 }
 
 // DELETE /api/tickets/:id  ->  202 | 204 | 400 | 401 | 404 | 409 | 412 | 503
-Reply delete_ticket(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::manage_listing);
-  const auto conditions = co_await conditions_of(request, context.history());
-  const auto id = TicketId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply delete_ticket(Context& context, const Request&, const UserId& seller,
+                    const WriteConditions& conditions, const TicketId& id) {
   const auto version =
-      co_await version_to_write<Ticket>(context, context.market.tickets, *id, conditions);
+      co_await version_to_write<Ticket>(context, context.market.tickets, id, conditions);
   const Ticket::Command withdraw = Ticket::Withdraw{seller};
-  auto ticket = co_await attempt(amend_ticket(context, *id, withdraw, version));
+  auto ticket = co_await attempt(amend_ticket(context, id, withdraw, version));
   if (!ticket && is(ticket.error(), Rejection::resale_in_progress)) {
-    ticket = co_await attempt(amend_ticket(context, *id, resale_withdrawal(seller), version));
+    ticket = co_await attempt(amend_ticket(context, id, resale_withdrawal(seller), version));
     if (ticket && ticket->state->resale) co_return json_response(202, "{}");
   }
   if (!ticket && is(ticket.error(), Rejection::ticket_reserved))
     co_return error_response(400, code::ticket_reserved,
-                             "Cannot withdraw a reserved or sold ticket");
+                             phrase("Cannot withdraw a reserved or sold ticket"));
   if (!ticket) co_return problem(ticket.error());
   co_return no_content();
 }
@@ -321,15 +305,21 @@ Reply delete_ticket(Context& context, const Request& request) {
 }  // namespace
 
 void add_ticket_routes(Routes& routes) {
-  routes
-      .on("GET", "/api/tickets",
-          marking_partial_answers(std::bind_front(list_tickets, FirstPages{})))
-      .on("POST", "/api/tickets", post_ticket, claims_key)
-      .on("GET", "/api/tickets/mine", marking_partial_answers(list_my_tickets))
-      .on("GET", "/api/tickets/:id", get_ticket)
-      .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged, claims_key)
-      .on("DELETE", "/api/tickets/:id", delete_ticket, Conditions::judged)
-      .on("GET", "/api/tickets/:id/history", get_ticket_history);
+  routes.on("GET", "/api/tickets", {std::bind_front(list_tickets, FirstPages{}), PartialAllowed{}})
+      .on("POST", "/api/tickets",
+          {post_ticket, json_body, allowed_to(Action::manage_listing, seller_for)}, claims_key)
+      .on("GET", "/api/tickets/mine",
+          {list_my_tickets, allowed_to(Action::view_draft, seller_for),
+           Paged{.may_be_partial = true}})
+      .on("GET", "/api/tickets/:id", {get_ticket, path_id<TicketId>})
+      .on("PUT", "/api/tickets/:id",
+          {put_ticket, json_body, allowed_to(Action::manage_listing, seller_for)},
+          Conditions::judged, claims_key)
+      .on("DELETE", "/api/tickets/:id",
+          {delete_ticket, allowed_to(Action::manage_listing, seller_for), write_conditions,
+           path_id<TicketId>},
+          Conditions::judged)
+      .on("GET", "/api/tickets/:id/history", {get_ticket_history, path_id<TicketId>, history_page});
 }
 
 }  // namespace usher::http

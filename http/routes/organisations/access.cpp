@@ -6,6 +6,7 @@
 #include "actors/market/organisations/membership.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/organisation_view.hpp"
 #include "http/views/problem.hpp"
@@ -13,9 +14,9 @@
 namespace usher::http {
 
 RouteTask<OrganisationRequest> organisation_request(Context& context, const Request& request) {
-  auto body = co_await organisation_body(request, context.options.body);
+  auto body = co_await json_body(context, request);
   const auto session = co_await signed_in(context, request);
-  OrganisationRequest asked{session.user, {std::string{request.path_param("id")}}, std::move(body)};
+  OrganisationRequest asked{session.user, {std::string{request.path_param("id")}}, body};
   co_return asked;
 }
 
@@ -32,8 +33,8 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
       change_organisation(context.call_by(asked.user), asked.seller, std::move(command)));
   if (changed) co_return *changed;
   if (adds && asked.seller == asked.user && is(changed.error(), Rejection::not_found))
-    co_return tl::unexpected{
-        error_response(400, code::invalid_organisation, "Give your organisation a name first")};
+    co_return tl::unexpected{error_response(400, code::invalid_organisation,
+                                            phrase("Give your organisation a name first"))};
   co_return tl::unexpected{problem(changed.error())};
 }
 

@@ -12,7 +12,7 @@ namespace usher::http {
 struct OrganisationRequest {
   UserId user;
   UserId seller;  // from the path; empty if that has none
-  JsonBody body;
+  JsonValue body;
 };
 RouteTask<OrganisationRequest> organisation_request(Context& context, const Request& request);
 

@@ -4,8 +4,9 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/organisations/access.hpp"
+#include "http/routes/paging.hpp"
 #include "http/views/organisation_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -14,8 +15,6 @@ namespace approval_routes {
 namespace {
 
 using Ruling = Organisation::Ruling;
-
-constexpr std::string_view list_path = "/api/admin/organisations";
 
 // Addresses are left out, because the operator looks them up with a reason.
 void write_for_operator(JsonWriter& json, const Organisation::State& organisation) {
@@ -32,22 +31,13 @@ Response operator_response(const Organisation::State& organisation) {
 }
 
 // GET /api/admin/organisations?limit&after  ->  200 | 400 | 401 | 410 | 503
-Reply list_all(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const ListScope scope{std::string{list_path}, context.history()};
-  PageLimits limits = context.options.pages;
-  limits.unpaged_rows_max = limits.rows_max;
-  const auto wanted = read_page(request, limits, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page = co_await attempt(context.market.organisations.list(std::nullopt, *wanted));
-  if (!page) co_return list_problem(page.error());
+Reply list_all(Context& context, const Request& request, const Paging& paging) {
+  const auto page =
+      co_await page_from(context.market.organisations.list(std::nullopt, paging.wanted));
   const auto write = [](JsonWriter& json, const OrganisationRow& row) {
     write_for_operator(json, row.state);
   };
-  auto response =
-      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
-  add_next_link(response, request, list_path, scope, page->next, limits);
-  co_return response;
+  co_return paging.response(request, page, write);
 }
 
 Task<Seen<Organisation>> named_in(Context& context, const Request& request) {
@@ -62,18 +52,18 @@ Reply replay_ruling(Context& context, const Request& request) {
 
 // POST /api/admin/organisations/:id/{approve,block,unblock} {reason, name?}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
-Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const auto body = co_await organisation_body(request, context.options.body);
+Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& request,
+           const JsonValue& body) {
   const auto found = co_await named_in(context, request);
   const Organisation::State& before = *found.state;
   if (before.is_personal && ruling != Ruling::approve)
-    co_return error_response(400, code::invalid_organisation,
-                             "This is a user's own organisation: block or unblock the account");
+    co_return error_response(
+        400, code::invalid_organisation,
+        phrase("This is a user's own organisation: block or unblock the account"));
   const bool approves = ruling == Ruling::approve;
-  if (approves && body.find("name") && body.text("name") != before.name)
+  if (approves && body.find("name") && body.as_text("name") != before.name)
     co_return error_response(409, code::invalid_organisation,
-                             "The organisation has another name now: " + before.name);
+                             phrase("The organisation has another name now: {0}", before.name));
   co_await refuse_unless_audited(context, request, action, before.seller.text);
   const Organisation::Command command = Organisation::Rule{ruling};
   const AskOptions options{context.deadline(),
@@ -97,9 +87,11 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
 void add_approval_routes(Routes& routes) {
   using namespace approval_routes;
   const auto add = [&routes](std::string_view path, Ruling ruling, AuditAction action) {
-    routes.on("POST", path, std::bind_front(rule, ruling, action), replayed_by(replay_ruling));
+    routes.on("POST", path, {std::bind_front(rule, ruling, action), operator_only, json_body},
+              replayed_by(replay_ruling));
   };
-  routes.on("GET", list_path, list_all);
+  routes.on("GET", "/api/admin/organisations",
+            {list_all, operator_only, Paged{.has_large_rows = true}});
   add("/api/admin/organisations/:id/approve", Ruling::approve, AuditAction::approve_organisation);
   add("/api/admin/organisations/:id/block", Ruling::block, AuditAction::block);
   add("/api/admin/organisations/:id/unblock", Ruling::unblock, AuditAction::unblock);

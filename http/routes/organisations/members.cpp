@@ -8,6 +8,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/organisations/access.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/views/organisation_view.hpp"
@@ -20,10 +21,10 @@ namespace {
 using Asked = OrganisationRequest;
 
 // POST /api/organisations/:id/invitations {email, role}  ->  201 | 400 | 401 | 403 | 409 | 503
-Reply invite(bool is_replay, Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
-  const std::string email{without_blanks(asked.body.text("email").value_or(""))};
-  if (!is_email(email)) co_return field_error(code::invalid_email, "Email must be valid", "email");
+Reply invite(bool is_replay, Context& context, const Request& request, const Asked& asked) {
+  const std::string email{without_blanks(asked.body.as_text("email").value_or(""))};
+  if (!is_email(email))
+    co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
   const auto role = co_await read_role(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const InvitationId id{claimed.id};
@@ -32,7 +33,8 @@ Reply invite(bool is_replay, Context& context, const Request& request) {
                           : changed_organisation(context, asked, command);
   const auto organisation = co_await std::move(asking);
   const Organisation::Invitation* invitation = organisation.state->invitation(id);
-  if (!invitation) co_return error_response(404, "The invitation of this request has ended");
+  if (!invitation)
+    co_return error_response(404, phrase("The invitation of this request has ended"));
   co_return private_json(201, json_of([&](JsonWriter& json) {
                            begin_invitation(json, *invitation)
                                .field("path", invitation_path(context, asked.seller, id));
@@ -41,8 +43,7 @@ Reply invite(bool is_replay, Context& context, const Request& request) {
 }
 
 // POST /api/organisations/:id/keys {label, role}  ->  201 | 400 | 401 | 403 | 409 | 503
-Reply add_key(bool is_replay, Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply add_key(bool is_replay, Context& context, const Request& request, const Asked& asked) {
   const auto label = co_await read_name(asked.body, "label");
   const auto role = co_await read_role(asked.body);
   const auto claimed = co_await attempt_of(context, request);
@@ -55,7 +56,8 @@ Reply add_key(bool is_replay, Context& context, const Request& request) {
   const auto organisation = co_await std::move(asking);
   const auto& keys = organisation.state->keys;
   const auto key = std::ranges::find(keys, id, &Organisation::ApiKey::id);
-  if (key == keys.end()) co_return error_response(404, "The key of this request has been revoked");
+  if (key == keys.end())
+    co_return error_response(404, phrase("The key of this request has been revoked"));
   co_return private_json(201, json_of([&](JsonWriter& json) {
                            begin_api_key(json, *key).field("token", token).end_object();
                          }));
@@ -80,8 +82,8 @@ Validated<Organisation::Command> set_role(const Asked& asked, const std::string&
 }
 
 // ->  204 | 400 | 401 | 403 | 404 | 409 | 503
-Reply change(CommandFor command_for, Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply change(CommandFor command_for, Context& context, const Request& request,
+             const OrganisationRequest& asked) {
   const auto command = co_await command_for(asked, std::string{request.path_params.back().second});
   co_await changed_organisation(context, asked, command);
   co_return no_content();
@@ -92,16 +94,15 @@ Response invalid_invitation() {
 }
 
 tl::expected<InvitationLink, Response> link_in(const Context& context, const Request& request) {
-  const auto body = organisation_body(request, context.options.body);
+  const auto body = json_body(context, request);
   if (!body) return tl::unexpected{problem(body.error())};
-  auto link = read_invitation_token(context.options.auth.key, body->text("token").value_or(""));
+  auto link = read_invitation_token(context.options.auth.key, body->as_text("token").value_or(""));
   if (!link) return tl::unexpected{invalid_invitation()};
   return *std::move(link);
 }
 
 // POST /api/invitations/look-up {token}  ->  200 | 400 | 503
-Reply look_up(Context& context, const Request& request) {
-  const auto link = co_await link_in(context, request);
+Reply look_up(Context& context, const Request&, const InvitationLink& link) {
   const auto organisation = co_await attempt(read_organisation(context.call_by({}), link.seller));
   if (!organisation && !is(organisation.error(), Rejection::not_found))
     co_return problem(organisation.error());
@@ -115,9 +116,8 @@ Reply look_up(Context& context, const Request& request) {
 }
 
 // POST /api/invitations/accept {token}  ->  200 | 400 | 401 | 403 | 503
-Reply accept_invitation(Context& context, const Request& request) {
-  const auto link = co_await link_in(context, request);
-  const auto account = co_await own_account(context, request);
+Reply accept_invitation(Context& context, const Request&, const InvitationLink& link,
+                        const AccountRow& account) {
   const UserId& user = account.state.user;
   const Organisation::Command join =
       Organisation::Join{user, InvitationId::parse(link.invitation).value()};
@@ -133,20 +133,21 @@ Reply accept_invitation(Context& context, const Request& request) {
 void add_member_routes(Routes& routes) {
   using namespace member_routes;
   const auto creating = [&routes](std::string_view path, auto route) {
-    routes.on("POST", path, std::bind_front(route, false),
-              replayed_by(std::bind_front(route, true)));
+    routes.on("POST", path, {std::bind_front(route, false), organisation_request},
+              replayed_by({std::bind_front(route, true), organisation_request}));
   };
   creating("/api/organisations/:id/invitations", invite);
   creating("/api/organisations/:id/keys", member_routes::add_key);
   const auto changing = [](CommandFor each) {
-    return std::bind_front(member_routes::change, each);
+    return Route{std::bind_front(member_routes::change, each), organisation_request};
   };
   routes.on("DELETE", "/api/organisations/:id/invitations/:invitationId", changing(disinvite))
       .on("DELETE", "/api/organisations/:id/keys/:keyId", changing(member_routes::revoke_key))
       .on("PUT", "/api/organisations/:id/members/:userId", changing(set_role))
       .on("DELETE", "/api/organisations/:id/members/:userId", changing(remove_member))
-      .on("POST", "/api/invitations/look-up", member_routes::look_up, harmless_repeats)
-      .on("POST", "/api/invitations/accept", accept_invitation, harmless_repeats);
+      .on("POST", "/api/invitations/look-up", {member_routes::look_up, link_in}, harmless_repeats)
+      .on("POST", "/api/invitations/accept", {accept_invitation, link_in, own_account},
+          harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -25,8 +25,7 @@ Organisation::State unnamed(const UserId& user) {
 }
 
 // GET /api/organisations  ->  200 | 401 | 503
-Reply list(Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply list(Context& context, const Request&, const OrganisationRequest& asked) {
   const auto rows = co_await organisations_of(context.call_by(asked.user), asked.user);
   std::vector<Organisation::State> all(1, unnamed(asked.user));
   for (const OrganisationRow& row : rows)
@@ -40,8 +39,8 @@ Reply list(Context& context, const Request& request) {
 }
 
 // POST /api/organisations {name}  ->  201 | 400 | 401 | 409 | 503
-Reply found(bool is_replay, Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply found(bool is_replay, Context& context, const Request& request,
+            const OrganisationRequest& asked) {
   const auto name = co_await read_name(asked.body, "name");
   const auto claimed = co_await attempt_of(context, request);
   const UserId seller{OrganisationId{claimed.id}.hex()};
@@ -72,8 +71,7 @@ void write_people(JsonWriter& json, const Context& context, const Organisation::
 }
 
 // GET /api/organisations/:id  ->  200 | 401 | 403 | 503
-Reply read(Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply read(Context& context, const Request&, const OrganisationRequest& asked) {
   const Invocation call = context.call_by(asked.user);
   const auto caller = co_await authorise(call, Action::view_members, asked.seller);
   const auto record = co_await attempt(read_organisation(call, asked.seller));
@@ -96,11 +94,10 @@ Reply read(Context& context, const Request& request) {
 }
 
 // PUT /api/organisations/:id {name}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply rename(Context& context, const Request& request) {
-  const auto asked = co_await organisation_request(context, request);
+Reply rename(Context& context, const Request& request, const OrganisationRequest& asked) {
   const auto name = co_await read_name(asked.body, "name");
   co_await name_organisation(context.call_by(asked.user), asked.seller, name);
-  co_return co_await read(context, request);
+  co_return co_await read(context, request, asked);
 }
 
 }  // namespace
@@ -108,12 +105,13 @@ Reply rename(Context& context, const Request& request) {
 
 void add_organisation_routes(Routes& routes) {
   using namespace organisation_routes;
-  routes.on("GET", "/api/organisations", list)
-      .on("POST", "/api/organisations", std::bind_front(found, false),
-          replayed_by(std::bind_front(found, true)))
-      .on("GET", "/api/organisations/:id", organisation_routes::read)
-      .on("PUT", "/api/organisations/:id", organisation_routes::rename,
-          replayed_by(organisation_routes::read));
+  const Route read_route{organisation_routes::read, organisation_request};
+  routes.on("GET", "/api/organisations", {list, organisation_request})
+      .on("POST", "/api/organisations", {std::bind_front(found, false), organisation_request},
+          replayed_by({std::bind_front(found, true), organisation_request}))
+      .on("GET", "/api/organisations/:id", read_route)
+      .on("PUT", "/api/organisations/:id", {organisation_routes::rename, organisation_request},
+          replayed_by(read_route));
   add_member_routes(routes);
   add_approval_routes(routes);
 }

@@ -6,7 +6,8 @@
 #include "actors/market/shows/show_summary.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sessions.hpp"
 
@@ -20,41 +21,34 @@ void write_hold(JsonWriter& json, const HeldOrder& order) {
 }
 
 // GET /api/shows/:id/holds?limit&after  ->  200 | 400 | 401 | 404 | 503
-Reply list_holds(Context& context, const Request& request) {
-  const auto caller = co_await caller_or_operator(context, request);
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const std::string path = "/api/shows/" + id->hex() + "/holds";
-  const auto scope = scope_of(context.history(), request, path);
-  const auto page = read_page(request, context.options.pages, scope);
-  if (!page) co_return list_problem(page.error());
-  const auto show = co_await show_summary_for(context.call_by(caller), Action::end_hold, *id);
+Reply list_holds(Context& context, const Request& request, const Principal& caller,
+                 const ShowId& id) {
+  const std::string path = "/api/shows/" + id.hex() + "/holds";
+  const auto paging = co_await Paged{}.at(path, context, request);
+  const auto show = co_await show_summary_for(context.call_by(caller), Action::end_hold, id);
   if (show.is_draft) co_return private_json(200, "[]");
   const Allocator::Command wanted =
-      Allocator::ReadHolds{OrderId::parse(page->after.value_or("")), page->limit};
-  const auto found = co_await context.market.allocation.allocate(*id, wanted, context.deadline());
+      Allocator::ReadHolds{OrderId::parse(paging.wanted.after.value_or("")), paging.wanted.limit};
+  const auto found = co_await context.market.allocation.allocate(id, wanted, context.deadline());
   const std::vector<HeldOrder>& holds = found.state->holds;
   auto response =
       private_json(200, json_of([&](JsonWriter& json) { json.array(holds, write_hold); }));
-  if (holds.size() == page->limit)
-    add_next_link(response, request, path, scope, holds.back().id.hex(), context.options.pages);
+  if (holds.size() == paging.wanted.limit) paging.link(response, request, holds.back().id.hex());
   co_return response;
 }
 
 // DELETE /api/orders/:id/hold {reason}  ->  204 | 400 | 401 | 404 | 412 | 503
 // Only the operator gives a reason.
-Reply delete_hold(Context& context, const Request& request) {
-  const auto caller = co_await caller_or_operator(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto sale = co_await read_sale(context.market, *id, context.deadline());
+Reply delete_hold(Context& context, const Request& request, const Principal& caller,
+                  const OrderId& id) {
+  const auto sale = co_await read_sale(context.market, id, context.deadline());
   const auto allowed =
       co_await authorise(context.call_by(caller), Action::end_hold, sale.first_seller());
   const auto version =
-      co_await required_version<Order>(context, request, context.market.orders, *id);
+      co_await required_version<Order>(context, request, context.market.orders, id);
   if (caller.is_operator)
-    co_await refuse_unless_audited(context, request, AuditAction::end_hold, id->hex());
-  co_await end_hold(context.call_by(allowed), *id, version);
+    co_await refuse_unless_audited(context, request, AuditAction::end_hold, id.hex());
+  co_await end_hold(context.call_by(allowed), id, version);
   co_return no_content();
 }
 
@@ -62,8 +56,11 @@ Reply delete_hold(Context& context, const Request& request) {
 }  // namespace hold_routes
 
 void add_hold_routes(Routes& routes) {
-  routes.on("GET", "/api/shows/:id/holds", hold_routes::list_holds)
-      .on("DELETE", "/api/orders/:id/hold", hold_routes::delete_hold, Conditions::judged);
+  routes
+      .on("GET", "/api/shows/:id/holds",
+          {hold_routes::list_holds, caller_or_operator, path_id<ShowId>})
+      .on("DELETE", "/api/orders/:id/hold",
+          {hold_routes::delete_hold, caller_or_operator, path_id<OrderId>}, Conditions::judged);
 }
 
 }  // namespace usher::http

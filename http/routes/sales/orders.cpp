@@ -11,9 +11,9 @@
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
-#include "http/routes/partial_lists.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
@@ -43,44 +43,36 @@ Reply order_response(Context& context, int status, OrderId id, const Seen<Order>
 }
 
 // GET /api/orders?limit&after  ->  200 | 400 | 401 | 503
-Reply list_orders(Context& context, const Request& request) {
-  const auto session = co_await signed_in(context, request);
-  const auto& limits = context.options.pages;
-  const auto scope = scope_of(context.history(), request, "/api/orders", session.user.text);
-  auto page_request = read_page(request, limits, scope);
-  if (!page_request) co_return list_problem(page_request.error());
-  page_request->may_be_partial = prefers_partial(request);
+Reply list_orders(Context& context, const Request& request, const Session& session,
+                  const Paging& paging) {
   const auto page =
-      co_await attempt(context.market.orders.orders_of(session.user, std::move(*page_request)));
-  if (!page) co_return list_problem(page.error());
-  const Occasions shows = co_await occasions_for(context, page->rows);
+      co_await page_from(context.market.orders.orders_of(session.user, paging.wanted));
+  const Occasions shows = co_await occasions_for(context, page.rows);
   auto response =
-      json_response(200, json_array(page->rows, context.market.now(), context.options.currency(),
+      json_response(200, json_array(page.rows, context.market.now(), context.options.currency(),
                                     context.options.marks_test_orders(), shows));
-  response.header("ETag", list_etag(*page));
+  response.header("ETag", list_etag(page));
   response.header("Cache-Control", never_stored);
-  add_next_link(response, request, "/api/orders", scope, page->next, limits);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
 // Clients that send ticketId may send other fields, which have always been ignored.
-Validated<OrderRequest> wanted_by(const JsonBody& body, const Request& request) {
+Validated<OrderRequest> wanted_by(const JsonValue& body) {
   if (body.find("ticketId") ||
       !(body.find("showId") || body.find("ticketIds") || body.find("items")))
     return validate_order(body).map([](const TicketId& id) {
       return OrderRequest{std::nullopt, {WantedItem{{}, 1, false, id}}};
     });
-  return read_order_request(request.body).map_error([](const Complaint& complaint) {
-    return Complaints{complaint};
-  });
+  return read_order_request(body).map_error(
+      [](const Complaint& complaint) { return Complaints{complaint}; });
 }
 
 // POST /api/orders {ticketId} | {ticketIds, code?} | {showId, items, code?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
-Reply post_order(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto session = co_await signed_in(context, request);
-  auto wanted = co_await wanted_by(body, request);
+Reply post_order(Context& context, const Request& request, const JsonValue& body,
+                 const Session& session) {
+  auto wanted = co_await wanted_by(body);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   const auto once = scoped_to(wanted.show_id().slot(), key,
@@ -106,28 +98,21 @@ Reply post_order(Context& context, const Request& request) {
 }
 
 // GET /api/orders/:id  ->  200 | 401 | 404 | 503
-Reply get_order(Context& context, const Request& request) {
-  const auto session = co_await user_or_guest(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto order = co_await read_own_order(context.call_by(session.user), *id);
-  co_return co_await order_response(context, 200, *id, order);
+Reply get_order(Context& context, const Request&, const Session& session, const OrderId& id) {
+  const auto order = co_await read_own_order(context.call_by(session.user), id);
+  co_return co_await order_response(context, 200, id, order);
 }
 
 // GET /api/orders/:id/history?limit&after  ->  200 | 400 | 401 | 404 | 503
-Reply get_order_history(Context& context, const Request& request) {
-  Market& market = context.market;
-  const auto session = co_await user_or_guest(context, request);
-  const auto page = co_await read_history_page(request, context.options.pages);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  co_await read_own_order(context.call_by(session.user), *id);
+Reply get_order_history(Context& context, const Request& request, const Session& session,
+                        const HistoryPage& page, const OrderId& id) {
+  co_await read_own_order(context.call_by(session.user), id);
 
   const Piece piece{page.after, page.limit, client_key(request.client)};
-  const auto entries = co_await market.orders.history(*id, piece);
-  const TimeMs now = market.now();
+  const auto entries = co_await context.market.orders.history(id, piece);
+  const TimeMs now = context.market.now();
   const auto write_one = [&](JsonWriter& json, const HistoryEntry<Order>& entry) {
-    write_entry(json, *id, entry, now, context.options.currency());
+    write_entry(json, id, entry, now, context.options.currency());
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(entries, write_one); }));
@@ -136,7 +121,7 @@ Reply get_order_history(Context& context, const Request& request) {
   response.header("Cache-Control", never_stored);
   if (entries.size() == page.limit)
     response.header("Link",
-                    next_link("/api/orders/" + id->hex() + "/history",
+                    next_link("/api/orders/" + id.hex() + "/history",
                               {{"limit", std::to_string(page.limit)},
                                {"after", std::to_string(outside(entries.back().version))}}));
   co_return response;
@@ -148,19 +133,15 @@ RouteTask<bool> is_cancelled(Context& context, OrderId id, UserId buyer) {
 }
 
 // DELETE /api/orders/:id  ->  204 | 400 | 401 | 404 | 412 | 503
-Reply delete_order(Context& context, const Request& request) {
-  const auto session = co_await user_or_guest(context, request);
-  const auto conditions = co_await conditions_of(request, context.history());
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply delete_order(Context& context, const Request&, const Session& session,
+                   const WriteConditions& conditions, const OrderId& id) {
   const auto version =
-      co_await attempt(version_to_write<Order>(context, context.market.orders, *id, conditions));
+      co_await attempt(version_to_write<Order>(context, context.market.orders, id, conditions));
   std::optional<Response> refusal;
   if (version) {
     Order::Command command = Order::Cancel{session.user};
     const AskOptions options{.deadline = context.deadline(), .if_version = *version};
-    const auto order =
-        co_await attempt(context.market.orders.ask(*id, std::move(command), options));
+    const auto order = co_await attempt(context.market.orders.ask(id, std::move(command), options));
     if (!order) refusal = problem(order.error());
   } else {
     refusal = version.error();
@@ -168,7 +149,7 @@ Reply delete_order(Context& context, const Request& request) {
   // Whoever asks again, because the answer was lost, names the version that was (RFC 9110, section
   // 13.1.1). It is as they want it.
   if (refusal && refusal->status == 412 && conditions.if_match) {
-    if (co_await is_cancelled(context, *id, session.user)) refusal.reset();
+    if (co_await is_cancelled(context, id, session.user)) refusal.reset();
   }
   if (refusal) co_return *std::move(refusal);
   co_return no_content();
@@ -177,11 +158,13 @@ Reply delete_order(Context& context, const Request& request) {
 }  // namespace
 
 void add_order_routes(Routes& routes) {
-  routes.on("GET", "/api/orders", marking_partial_answers(list_orders))
-      .on("POST", "/api/orders", post_order, claims_key)
-      .on("GET", "/api/orders/:id", get_order)
-      .on("DELETE", "/api/orders/:id", delete_order, Conditions::judged)
-      .on("GET", "/api/orders/:id/history", get_order_history);
+  routes.on("GET", "/api/orders", {list_orders, signed_in, Paged{.may_be_partial = true}})
+      .on("POST", "/api/orders", {post_order, json_body, signed_in}, claims_key)
+      .on("GET", "/api/orders/:id", {get_order, user_or_guest, path_id<OrderId>})
+      .on("DELETE", "/api/orders/:id",
+          {delete_order, user_or_guest, write_conditions, path_id<OrderId>}, Conditions::judged)
+      .on("GET", "/api/orders/:id/history",
+          {get_order_history, user_or_guest, history_page, path_id<OrderId>});
 }
 
 }  // namespace usher::http

@@ -2,6 +2,7 @@
 
 #include "actors/market/ledger/books.hpp"
 #include "http/front/json.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/sessions.hpp"
 
@@ -14,14 +15,13 @@ Task<Seen<Order>> sync_payment(Context& context, PaymentLocation payment, SyncTo
 
 RouteTask<SaleAccess> access_sale(Context& context, const Request& request) {
   Principal caller = co_await any_caller(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto sale = co_await view_sale(context.call_by(caller), *id);
+  const auto id = co_await path_id<OrderId>(context, request);
+  const auto sale = co_await view_sale(context.call_by(caller), id);
   const bool is_buyer = may(caller, Action::view_order, sale.order.state->buyer);
   const SaleViewer viewer{.is_buyer = is_buyer,
                           .is_seller = !is_buyer || may(caller, Action::view_sale, sale.seller),
                           .is_operator = caller.is_operator};
-  SaleAccess access{sale, *id, std::move(caller), viewer};
+  SaleAccess access{sale, id, std::move(caller), viewer};
   co_return access;
 }
 

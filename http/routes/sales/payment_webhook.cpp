@@ -29,7 +29,7 @@ Response event_not_applied(Context& context, const Refusal& refusal) {
 Reply post_stripe_event(Context& context, const Request& request) {
   const RouteOptions& options = context.options;
   if (options.webhook_secrets.empty())
-    co_return error_response(404, "Webhooks are off: STRIPE_WEBHOOK_SECRET is not set");
+    co_return error_response(404, phrase("Webhooks are off: STRIPE_WEBHOOK_SECRET is not set"));
   const auto verified = stripe::verify_signature(
       request.headers.find("Stripe-Signature").value_or(""), request.body, options.webhook_secrets,
       context.market.now(), options.webhook_tolerance_ms);

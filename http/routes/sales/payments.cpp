@@ -11,6 +11,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
@@ -38,10 +39,9 @@ Response payment_response(const Order::State& order, const PaymentId& id) {
 //   ->  201 | 202 | 400 | 401 | 402 | 404 | 422 | 429 | 503
 // The payment's id is the charge's idempotency key at the gateway, so a repeat under the same
 // Idempotency-Key waits for, or meets, the outcome of the first.
-Reply post_payment(Context& context, const Request& request) {
+Reply post_payment(Context& context, const Request& request, const JsonValue& body,
+                   const Session& session) {
   Market& market = context.market;
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto session = co_await user_or_guest(context, request);
   const auto payment = co_await validate_payment(body, context.options.validation);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   const auto terms = co_await terms_in(context, body);
@@ -66,9 +66,8 @@ Reply post_payment(Context& context, const Request& request) {
 }
 
 // GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503
-Reply get_sale(Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
-  co_return co_await render_sale(context, sale.id, sale.order, sale.viewer);
+Reply get_sale(Context& context, const Request&, const SaleAccess& sale) {
+  return render_sale(context, sale.id, sale.order, sale.viewer);
 }
 
 std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
@@ -79,9 +78,8 @@ std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
 }
 
 // POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 429 | 503
-Reply post_sale_sync(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  auto sale = co_await access_sale(context, request);
+Reply post_sale_sync(Context& context, const Request& request, const JsonValue& body,
+                     SaleAccess& sale) {
   if (sale.caller.user) {
     const auto wait_s =
         context.gateway_requests.refuse(sale.caller.user->text, context.market.now());
@@ -89,9 +87,9 @@ Reply post_sale_sync(Context& context, const Request& request) {
   }
   const auto state = sale.order.state;
   if (auto* sandbox = sandbox_of(context); sandbox && body.find("challenge")) {
-    const auto result = body.text("challenge");
+    const auto result = body.as_text("challenge");
     if (result != "pass" && result != "fail")
-      co_return error_response(400, "Challenge must be pass or fail");
+      co_return error_response(400, phrase("Challenge must be pass or fail"));
     if (!sale.viewer.is_buyer) co_return not_authorized();
     if (const auto* open = state->challenged_payment())
       sandbox->answer_challenge(open->id, result == "pass");
@@ -109,9 +107,10 @@ Reply post_sale_sync(Context& context, const Request& request) {
 }  // namespace
 
 void add_payment_routes(Routes& routes) {
-  routes.on("POST", "/api/payments", post_payment, claims_key)
-      .on("GET", "/api/orders/:id/payment", get_sale)
-      .on("POST", "/api/orders/:id/payment/sync", post_sale_sync, harmless_repeats);
+  routes.on("POST", "/api/payments", {post_payment, json_body, user_or_guest}, claims_key)
+      .on("GET", "/api/orders/:id/payment", {get_sale, access_sale})
+      .on("POST", "/api/orders/:id/payment/sync", {post_sale_sync, json_body, access_sale},
+          harmless_repeats);
 }
 
 }  // namespace usher::http

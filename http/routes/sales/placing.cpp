@@ -13,18 +13,18 @@
 
 namespace usher::http {
 
-RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonBody& body) {
-  const auto text = body.text("termsVersion");
+RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue& body) {
+  const auto text = body.as_text("termsVersion");
   if (text && text->empty()) co_return std::nullopt;
   const ShopFileId terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
   const auto known = co_await attempt(require_terms(context.call_by({}), terms));
   if (known) co_return std::optional{terms};
   if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
   co_return tl::unexpected{field_error(
-      code::invalid_order, "The shop has no such terms. Reload the page", "termsVersion")};
+      code::invalid_order, phrase("The shop has no such terms. Reload the page"), "termsVersion")};
 }
 
-RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonBody& body,
+RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
                                 UserId caller, Checkout checkout) {
   const ShowId show = checkout.wanted.show_id();
   checkout.queue_token = queue_token(request, show);

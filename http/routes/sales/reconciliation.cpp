@@ -2,6 +2,7 @@
 #include "actors/market/ledger/reconciler.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/inputs.hpp"
 
 namespace usher::http {
 namespace {
@@ -44,7 +45,6 @@ std::string reconciliation_json(const ReconciliationStatus& status) {
 
 // GET, POST /api/admin/payments/reconciliation  ->  200, 202 | 401 | 404
 Reply serve_reconciliation(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
   Reconciler* reconciler = context.services.reconciler;
   if (!reconciler) co_return not_found();
   const bool starts = request.method == "POST";
@@ -58,7 +58,8 @@ Reply serve_reconciliation(Context& context, const Request& request) {
 
 void add_reconciliation_routes(Routes& routes) {
   for (const char* method : {"GET", "POST"})
-    routes.on(method, "/api/admin/payments/reconciliation", serve_reconciliation, harmless_repeats);
+    routes.on(method, "/api/admin/payments/reconciliation", {serve_reconciliation, operator_only},
+              harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -12,6 +12,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -34,8 +35,9 @@ Response refund_response(const Context& context, const Order::State& order, cons
   const Refund* refund = payment ? payment->find_refund(id) : nullptr;
   if (!refund)
     return error_response(400, code::already_refunded,
-                          order.resold.empty() ? "The tickets are already refunded"
-                                               : "The tickets are resold or already refunded");
+                          order.resold.empty()
+                              ? phrase("The tickets are already refunded")
+                              : phrase("The tickets are resold or already refunded"));
   return json_response(201, json_of([&](JsonWriter& json) {
                          write_refund(json, *refund, context.options.currency());
                        }));
@@ -52,9 +54,8 @@ struct Refunder {
 // The use cases decide this too. Asking early puts 401 before the errors of the body.
 RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
   const auto known = co_await any_caller(context, request);
-  const auto id = OrderId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto sale = co_await read_sale(context.market, *id, context.deadline());
+  const auto id = co_await path_id<OrderId>(context, request);
+  const auto sale = co_await read_sale(context.market, id, context.deadline());
   const auto caller = co_await caller_at(context.call_by(known), sale.seller);
   const bool is_holder = !sale.is_refundable_by(caller);
   const auto items = sale.order.state->items();
@@ -62,16 +63,16 @@ RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
       items.begin(), items.end(), [](const LineItem& item) { return item.price == Money{}; });
   if (is_holder && (!has_free_ticket || !caller.user))
     co_return tl::unexpected{problem(refusal_for(caller, sale.seller).value())};
-  Refunder refunder{*id, caller, caller.user, sale.order.state->show.has_value(), is_holder};
+  Refunder refunder{id, caller, caller.user, sale.order.state->show.has_value(), is_holder};
   if (!is_holder && !caller.is_operator) refunder.acts_for = sale.seller;
   co_return refunder;
 }
 
 // POST /api/orders/:id/refunds {ticketIds?, relist?} | {amount}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
-Reply post_refund(Context& context, const Request& request) {
-  const auto sale = co_await refunder_of(context, request);
-  auto refund = co_await read_refund_request(request, /*relists_by_default=*/sale.is_for_show,
+Reply post_refund(Context& context, const Request& request, const Refunder& sale,
+                  const JsonValue& body) {
+  auto refund = co_await read_refund_request(body, /*relists_by_default=*/sale.is_for_show,
                                              context.options.validation);
   if (refund.amount && sale.is_holder) co_return not_authorized();
   if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
@@ -92,10 +93,11 @@ Reply post_refund(Context& context, const Request& request) {
 
 // POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503
 // POST /api/orders/:id/relist {ticketIds?}  ->  the same
-Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
+Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request,
+                     const SaleAccess& sale) {
   co_await authorise(context.call_by(sale.caller), sale.refund_action(), sale.seller);
-  auto wanted = co_await read(request);
+  const auto body = co_await strict_body(context, request);
+  auto wanted = co_await read(body);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   wanted.id = RefundId{context.market.ids.new_payment_id(sale.id.slot()).bytes()};
   if (!sale.caller.is_operator) wanted.seller = sale.seller;
@@ -106,8 +108,7 @@ Reply change_tickets(decltype(&read_void_request) read, Context& context, const 
 }
 
 // GET /api/orders/:id/refunds  ->  200 | 401 | 404 | 503
-Reply list_refunds(Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
+Reply list_refunds(Context& context, const Request&, const SaleAccess& sale) {
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            write_refunds(json, *sale.order.state, context.options.currency());
                          }));
@@ -116,11 +117,13 @@ Reply list_refunds(Context& context, const Request& request) {
 }  // namespace
 
 void add_refund_routes(Routes& routes) {
-  routes.on("POST", "/api/orders/:id/refunds", post_refund, claims_key)
-      .on("GET", "/api/orders/:id/refunds", list_refunds)
-      .on("POST", "/api/orders/:id/void", std::bind_front(change_tickets, read_void_request),
+  routes.on("POST", "/api/orders/:id/refunds", {post_refund, refunder_of, strict_body}, claims_key)
+      .on("GET", "/api/orders/:id/refunds", {list_refunds, access_sale})
+      .on("POST", "/api/orders/:id/void",
+          {std::bind_front(change_tickets, read_void_request), access_sale},
           replayed_by(replay_sale))
-      .on("POST", "/api/orders/:id/relist", std::bind_front(change_tickets, read_relist_request),
+      .on("POST", "/api/orders/:id/relist",
+          {std::bind_front(change_tickets, read_relist_request), access_sale},
           replayed_by(replay_sale));
 }
 

@@ -12,6 +12,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
@@ -66,8 +67,7 @@ Response one_field_response(int status, std::string_view name, std::string_view 
 }
 
 // GET /api/seller/account  ->  200 | 401 | 503
-Reply get_payout_account(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_draft);
+Reply get_payout_account(Context& context, const Request&, const UserId& seller) {
   if (!context.options.connect) co_return one_field_response(200, "status", "disabled");
   const auto account = co_await current_payout_account(context, seller, AccountRefresh::always);
   if (!account) co_return one_field_response(200, "status", "none");
@@ -87,19 +87,21 @@ bool is_page_of_shop(const Context& context, const Request& request, const std::
 }
 
 Validated<Onboarding> read_onboarding(const Context& context, const Request& request,
-                                      const JsonBody& body, const UserId& seller) {
+                                      const JsonValue& body, const UserId& seller) {
   Complaints complaints;
-  auto url = body.text("returnUrl").value_or("");
+  auto url = body.as_text("returnUrl").value_or("");
   if (url.size() > return_url_bytes_max || !std::all_of(url.begin(), url.end(), is_visible) ||
       !is_page_of_shop(context, request, url))
-    complaints.push_back(
-        {code::invalid_onboarding, "ReturnUrl must be an absolute URL of this site", "returnUrl"});
+    complaints.push_back(complaint_of(code::invalid_onboarding,
+                                      phrase("ReturnUrl must be an absolute URL of this site"),
+                                      "returnUrl"));
   auto country =
-      body.find("country") ? body.text("country").value_or("") : context.options.connect_country;
+      body.find("country") ? body.as_text("country").value_or("") : context.options.connect_country;
   std::transform(country.begin(), country.end(), country.begin(), lower_ascii);
   if (country.size() != 2 || !std::all_of(country.begin(), country.end(), is_alpha))
-    complaints.push_back(
-        {code::invalid_onboarding, "Country must be a two-letter code, such as US", "country"});
+    complaints.push_back(complaint_of(code::invalid_onboarding,
+                                      phrase("Country must be a two-letter code, such as US"),
+                                      "country"));
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   const Session session = context.claimed_session(request).value_or(Session{});
   return Onboarding{{seller, session.email.value_or(""), std::move(country)}, std::move(url)};
@@ -109,14 +111,13 @@ Response onboarding_problem(const AdminFailure& failure) {
   if (failure.kind != AdminFailure::Kind::rejected)
     return problem(Refusal{Failure::unavailable, 0, {}});
   return error_response(400, code::invalid_onboarding,
-                        "The payment service refused to set up payouts. Check the country, or "
-                        "contact the shop's operator");
+                        phrase("The payment service refused to set up payouts. Check the country, "
+                               "or contact the shop's operator"));
 }
 
 // POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 429 | 503
-Reply post_onboarding(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_payouts);
+Reply post_onboarding(Context& context, const Request& request, const JsonValue& body,
+                      const UserId& seller) {
   if (!context.options.connect) co_return without_connect();
   const auto onboarding = co_await read_onboarding(context, request, body, seller);
   const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
@@ -139,22 +140,21 @@ Reply post_onboarding(Context& context, const Request& request) {
 }
 
 // POST /api/seller/dashboard  ->  201 | 400 | 401 | 429 | 503
-Reply post_dashboard(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::manage_payouts);
+Reply post_dashboard(Context& context, const Request&, const UserId& seller) {
   if (!context.options.connect) co_return without_connect();
   const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
   const auto account =
       co_await attempt(context.market.payments.payout_account(seller, context.deadline()));
   if (!account && is(account.error(), Rejection::not_found))
-    co_return error_response(400, code::seller_not_ready, "Set up payouts first");
+    co_return error_response(400, code::seller_not_ready, phrase("Set up payouts first"));
   if (!account) co_return problem(account.error());
   const auto url =
       co_await ask_gateway<std::string>(context, &GatewayAdmin::dashboard_link, account->id);
   if (url) co_return one_field_response(201, "url", *url);
   if (url.error().kind == AdminFailure::Kind::rejected)
     co_return error_response(400, code::seller_not_ready,
-                             "The payment service has no dashboard for this account");
+                             phrase("The payment service has no dashboard for this account"));
   co_return problem(failed_with(Failure::unavailable).value());
 }
 
@@ -162,21 +162,26 @@ Reply post_dashboard(Context& context, const Request& request) {
 
 Response without_connect() {
   return error_response(400, code::connect_disabled,
-                        "This shop does not pay sellers through payout accounts");
+                        phrase("This shop does not pay sellers through payout accounts"));
 }
 
 RouteTask<> refuse_unready_seller(Context& context, UserId seller) {
   const auto account =
       co_await current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
   if (account && account->ready) co_return {};
-  co_return tl::unexpected{
-      error_response(400, code::seller_not_ready, "Set up payouts before you list a ticket")};
+  co_return tl::unexpected{error_response(400, code::seller_not_ready,
+                                          phrase("Set up payouts before you list a ticket"))};
 }
 
 void add_seller_account_routes(Routes& routes) {
-  routes.on("GET", "/api/seller/account", get_payout_account)
-      .on("POST", "/api/seller/onboarding", post_onboarding, harmless_repeats)
-      .on("POST", "/api/seller/dashboard", post_dashboard, harmless_repeats);
+  routes
+      .on("GET", "/api/seller/account",
+          {get_payout_account, allowed_to(Action::view_draft, seller_for)})
+      .on("POST", "/api/seller/onboarding",
+          {post_onboarding, json_body, allowed_to(Action::manage_payouts, seller_for)},
+          harmless_repeats)
+      .on("POST", "/api/seller/dashboard",
+          {post_dashboard, allowed_to(Action::manage_payouts, seller_for)}, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -4,15 +4,14 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
 
 namespace usher::http {
 namespace {
-
-constexpr std::string_view seller_sales_path = "/api/seller/sales";
 
 std::string sales_json(const std::vector<OrderRow>& rows, const Currency& currency,
                        const Occasions& shows) {
@@ -24,19 +23,15 @@ std::string sales_json(const std::vector<OrderRow>& rows, const Currency& curren
 }
 
 // GET /api/seller/sales?limit&after  ->  200 | 400 | 401 | 503
-Reply list_seller_sales(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_sale);
-  const auto scope = scope_of(context.history(), request, seller_sales_path, seller.text);
-  auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
+Reply list_seller_sales(Context& context, const Request& request, const UserId& seller,
+                        Paging& paging) {
   while (true) {
-    const auto page = co_await attempt(context.market.payments.sales_of(seller, *wanted));
-    if (!page) co_return list_problem(page.error());
-    wanted->after = page->next;
-    if (page->rows.empty() && page->next) continue;  // only unsold tickets so far
-    const Occasions shows = co_await occasions_for(context, page->rows);
-    auto response = private_json(200, sales_json(page->rows, context.options.currency(), shows));
-    add_next_link(response, request, seller_sales_path, scope, page->next, context.options.pages);
+    const auto page = co_await page_from(context.market.payments.sales_of(seller, paging.wanted));
+    paging.wanted.after = page.next;
+    if (page.rows.empty() && page.next) continue;  // only unsold tickets so far
+    const Occasions shows = co_await occasions_for(context, page.rows);
+    auto response = private_json(200, sales_json(page.rows, context.options.currency(), shows));
+    paging.link(response, request, page.next);
     co_return response;
   }
 }
@@ -62,8 +57,7 @@ RouteTask<SellerTotals> summed_totals_of(Context& context, UserId seller, std::s
 }
 
 // GET /api/seller/totals  ->  200 | 401 | 503
-Reply get_seller_totals(Context& context, const Request& request) {
-  const auto seller = co_await seller_for(context, request, Action::view_money);
+Reply get_seller_totals(Context& context, const Request& request, const UserId& seller) {
   auto reading = all_nodes_read_release_0_4()
                      ? running_totals_of(context, seller)
                      : summed_totals_of(context, seller, client_key(request.client));
@@ -74,8 +68,11 @@ Reply get_seller_totals(Context& context, const Request& request) {
 }  // namespace
 
 void add_seller_sales_routes(Routes& routes) {
-  routes.on("GET", seller_sales_path, list_seller_sales)
-      .on("GET", "/api/seller/totals", get_seller_totals);
+  routes
+      .on("GET", "/api/seller/sales",
+          {list_seller_sales, allowed_to(Action::view_sale, seller_for), Paged{}})
+      .on("GET", "/api/seller/totals",
+          {get_seller_totals, allowed_to(Action::view_money, seller_for)});
 }
 
 }  // namespace usher::http

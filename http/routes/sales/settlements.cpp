@@ -13,7 +13,8 @@
 #include "http/requests/auth.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/sale_view.hpp"
@@ -23,9 +24,6 @@ namespace {
 
 constexpr std::size_t charge_bytes_max = 255;
 constexpr std::size_t note_bytes_max = 1'000;
-
-constexpr std::string_view unsettled_scope = "unsettled";  // of its cursors
-constexpr std::string_view unsettled_path = "/api/admin/payments/unsettled";
 
 std::string_view word_for(Order::PaymentStatus status) {
   switch (status) {
@@ -73,15 +71,10 @@ void write_payment(JsonWriter& json, const Context& context, const OrderId& id,
 
 // GET /api/admin/payments/unsettled?limit&after  ->  200 | 400 | 401 | 503
 // The oldest first. A row of the page may show no payment (settled meanwhile) or several.
-Reply list_unsettled(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const ListScope scope{std::string{unsettled_scope}, context.history()};
-  auto page_request = read_page(request, context.options.pages, scope);
-  if (!page_request) co_return list_problem(page_request.error());
-  const auto page = co_await attempt(context.market.orders.unsettled(std::move(*page_request)));
-  if (!page) co_return list_problem(page.error());
+Reply list_unsettled(Context& context, const Request& request, const Paging& paging) {
+  const auto page = co_await page_from(context.market.orders.unsettled(paging.wanted));
   std::vector<std::pair<const UnsettledRow*, const Order::Payment*>> doubtful;
-  for (const auto& row : page->rows)
+  for (const auto& row : page.rows)
     for (const auto& payment : row.state.payments)
       if (row.state.is_unsettled(payment, row.kind)) doubtful.emplace_back(&row, &payment);
   auto response = private_json(200, json_of([&](JsonWriter& json) {
@@ -90,7 +83,7 @@ Reply list_unsettled(Context& context, const Request& request) {
                                                  *each.second);
                                  });
                                }));
-  add_next_link(response, request, unsettled_path, scope, page->next, context.options.pages);
+  paging.link(response, request, page.next);
   co_return response;
 }
 
@@ -106,41 +99,48 @@ struct Settlement {
   Order::SettleByOperator command;
 };
 
-tl::expected<Settlement, Complaints> read_settlement(const Request& request, const JsonBody& body) {
+tl::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
+                                                     const JsonValue& body) {
   Complaints complaints;
   Settlement settlement;
-  const auto payment = PaymentId::parse(request.path_param("id"));
-  if (payment) settlement.command.payment = *payment;
-  const auto order = OrderId::parse(body.text("orderId").value_or(""));
+  settlement.command.payment = payment;
+  const auto order = OrderId::parse(body.as_text("orderId").value_or(""));
   if (order)
     settlement.order = *order;
   else
-    complaints.push_back({code::invalid_settlement, "OrderId must be provided", "orderId"});
-  const auto verdict = verdict_named(body.text("verdict").value_or(""));
+    complaints.push_back(
+        complaint_of(code::invalid_settlement, phrase("OrderId must be provided"), "orderId"));
+  const auto verdict = verdict_named(body.as_text("verdict").value_or(""));
   if (verdict)
     settlement.command.verdict = *verdict;
   else
-    complaints.push_back(
-        {code::invalid_settlement, "Verdict must be captured, not_charged or refunded", "verdict"});
+    complaints.push_back(complaint_of(code::invalid_settlement,
+                                      phrase("Verdict must be captured, not_charged or refunded"),
+                                      "verdict"));
   // Pasted from the gateway's page, maybe with what stands around it there.
   auto& charge = settlement.command.charge;
-  charge = without_blanks(body.text("charge").value_or(""));
+  charge = without_blanks(body.as_text("charge").value_or(""));
   if (!std::all_of(charge.begin(), charge.end(), is_visible))
-    complaints.push_back({code::invalid_settlement, "Charge must be one word", "charge"});
+    complaints.push_back(
+        complaint_of(code::invalid_settlement, phrase("Charge must be one word"), "charge"));
   if (verdict == Order::Verdict::captured && charge.empty())
-    complaints.push_back(
-        {code::invalid_settlement, "The gateway's charge id must be provided", "charge"});
+    complaints.push_back(complaint_of(
+        code::invalid_settlement, phrase("The gateway's charge id must be provided"), "charge"));
   if (charge.size() > charge_bytes_max)
-    complaints.push_back({code::invalid_settlement, "Charge is too long", "charge"});
-  settlement.command.note = body.text("note").value_or("");
-  if (settlement.command.note.empty())
-    complaints.push_back({code::invalid_settlement, "A note must say how you know", "note"});
-  if (settlement.command.note.size() > note_bytes_max)
-    complaints.push_back({code::invalid_settlement, "Note is too long", "note"});
-  const JsonField* despite = body.find("despiteDispute");
-  if (despite && despite->kind != JsonField::Kind::boolean)
     complaints.push_back(
-        {code::invalid_settlement, "DespiteDispute must be true or false", "despiteDispute"});
+        complaint_of(code::invalid_settlement, phrase("Charge is too long"), "charge"));
+  settlement.command.note = body.as_text("note").value_or("");
+  if (settlement.command.note.empty())
+    complaints.push_back(
+        complaint_of(code::invalid_settlement, phrase("A note must say how you know"), "note"));
+  if (settlement.command.note.size() > note_bytes_max)
+    complaints.push_back(
+        complaint_of(code::invalid_settlement, phrase("Note is too long"), "note"));
+  const auto despite = body.find("despiteDispute");
+  if (despite && !despite->is_boolean())
+    complaints.push_back(complaint_of(code::invalid_settlement,
+                                      phrase("DespiteDispute must be true or false"),
+                                      "despiteDispute"));
   // Earlier nodes do not know the field, and accept the verdict without it.
   if (despite && despite->text == "true" && all_nodes_read_release_0_4())
     settlement.command.despite_dispute = true;
@@ -159,26 +159,24 @@ Response payment_response(const Context& context, const OrderId& id, const Order
 // POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note, despiteDispute?}
 //   ->  200 | 400 | 401 | 404
 // What the operator has found out becomes an event of the order.
-Reply post_settlement(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const auto body = co_await parse_body(request, context.options.body);
-  if (!PaymentId::parse(request.path_param("id"))) co_return not_found();
-  auto settlement = co_await read_settlement(request, body);
-  const auto payment = settlement.command.payment;
+Reply post_settlement(Context& context, const Request&, const JsonValue& body,
+                      const PaymentId& payment) {
+  auto settlement = co_await read_settlement(payment, body);
   Order::Command command = std::move(settlement.command);
   const auto order = co_await attempt(
       context.market.orders.ask(settlement.order, std::move(command), context.ask_options()));
   if (!order && is(order.error(), Rejection::payment_disputed))
-    co_return error_response(400, code::payment_disputed,
-                             "The buyer's bank may return this money too, so wait until the "
-                             "dispute is decided. If you have paid already, set despiteDispute");
+    co_return error_response(
+        400, code::payment_disputed,
+        phrase("The buyer's bank may return this money too, so wait until the dispute is decided. "
+               "If you have paid already, set despiteDispute"));
   if (!order) co_return problem(order.error());
   co_return payment_response(context, settlement.order, *order->state, payment);
 }
 
-Reply replay_settlement(Context& context, const Request& request) {
-  const auto body = co_await parse_body(request, context.options.body);
-  const auto settlement = co_await read_settlement(request, body);
+Reply replay_settlement(Context& context, const Request&, const JsonValue& body,
+                        const PaymentId& payment) {
+  const auto settlement = co_await read_settlement(payment, body);
   const auto order = co_await context.market.orders.get(settlement.order, context.deadline());
   co_return payment_response(context, settlement.order, *order.state, settlement.command.payment);
 }
@@ -186,9 +184,12 @@ Reply replay_settlement(Context& context, const Request& request) {
 }  // namespace
 
 void add_settlement_routes(Routes& routes) {
-  routes.on("GET", unsettled_path, list_unsettled)
-      .on("POST", "/api/admin/payments/:id/settle", post_settlement,
-          replayed_by(replay_settlement));
+  routes
+      .on("GET", "/api/admin/payments/unsettled",
+          {list_unsettled, operator_only, Paged{.cursor_scope = "unsettled"}})
+      .on("POST", "/api/admin/payments/:id/settle",
+          {post_settlement, operator_only, json_body, path_id<PaymentId>},
+          replayed_by({replay_settlement, json_body, path_id<PaymentId>}));
 }
 
 }  // namespace usher::http

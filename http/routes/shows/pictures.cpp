@@ -7,6 +7,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/picture_import.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/shows/picture_problem.hpp"
 
@@ -20,8 +21,7 @@ using Cache = SharedReads<PictureFiles>;
 
 Reply set_picture(PlanOwner owner, Context& context, const Request& request, ShowId id,
                   Show::Command command) {
-  const auto stored = co_await attempt(owner.change(context.call_by({}), id, std::move(command)));
-  if (!stored) co_return show_problem(stored.error());
+  co_await owner.change(context.call_by({}), id, std::move(command));
   co_return co_await owner.get(context, request);
 }
 
@@ -32,8 +32,8 @@ Show::SetPicture command_for(const PlanOwner& owner, const FoundShow& show, Pict
 }
 
 // PUT /api/{shows,productions}/:id/picture  ->  200 | 400 | 401 | 403 | 404 | 413 | 415 | 429 | 503
-Reply put_picture(PlanOwner owner, Context& context, const Request& request) {
-  const auto show = co_await owner.own(context, request, Action::manage_show);
+Reply put_picture(PlanOwner owner, Context& context, const Request& request,
+                  const FoundShow& show) {
   if (const auto plausible = check_picture(request.body); !plausible)
     co_return picture_problem(plausible.error());
   const std::string& seller = show.state->seller.text;
@@ -51,8 +51,8 @@ Reply put_picture(PlanOwner owner, Context& context, const Request& request) {
 }
 
 // DELETE /api/{shows,productions}/:id/picture  ->  200 | 401 | 403 | 404 | 503
-Reply delete_picture(PlanOwner owner, Context& context, const Request& request) {
-  const auto show = co_await owner.own(context, request, Action::manage_show);
+Reply delete_picture(PlanOwner owner, Context& context, const Request& request,
+                     const FoundShow& show) {
   const Show::Command removal = Show::SetPicture{show.state->seller, {}, {}};
   co_return co_await set_picture(owner, context, request, show.id, removal);
 }
@@ -71,7 +71,7 @@ Reply get_picture(std::shared_ptr<Cache> cache, PlanOwner owner, Context& contex
                   const Request& request) {
   const std::string size{request.query_param("size").value_or("large")};
   if (size != "large" && size != "small")
-    co_return error_response(400, code::invalid_parameter, "Size must be large or small");
+    co_return error_response(400, code::invalid_parameter, phrase("Size must be large or small"));
   const auto show = co_await owner.visible(context, request);
   const auto& picture = show.state->details.picture;
   if (!picture) co_return not_found();
@@ -99,9 +99,10 @@ void add_picture_routes(Routes& routes) {
   const auto cache =
       std::make_shared<Cache>(std::numeric_limits<DurationMs>::max(), cache_bytes_max);
   const auto add = [&](std::string_view path, const PlanOwner& owner) {
+    const auto own = allowed_to(Action::manage_show, owner.own);
     routes.on("GET", path, std::bind_front(get_picture, cache, owner))
-        .on("PUT", path, std::bind_front(put_picture, owner), replayed_by(owner.get))
-        .on("DELETE", path, std::bind_front(delete_picture, owner), replayed_by(owner.get));
+        .upload(path, {std::bind_front(put_picture, owner), own}, replayed_by(owner.get))
+        .on("DELETE", path, {std::bind_front(delete_picture, owner), own}, replayed_by(owner.get));
   };
   add("/api/shows/:id/picture", of_show);
   add("/api/productions/:id/picture", of_production);

@@ -9,7 +9,8 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/shows/show_form.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
@@ -31,15 +32,15 @@ struct Found {
   [[nodiscard]] FoundShow model() const { return {ShowId{id.bytes()}, model_in(production).state}; }
 };
 
-RouteTask<Found> read_production(Context& context, std::optional<ProductionId> id) {
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto production = co_await context.market.productions.get(*id, context.deadline());
-  co_return Found{*id, production};
+RouteTask<Found> read_production(Context& context, ProductionId id) {
+  const auto production = co_await context.market.productions.get(id, context.deadline());
+  co_return Found{id, production};
 }
 
 RouteTask<Found> own_production(Context& context, const Request& request, Action action) {
   const auto caller = co_await user_or_key(context, request);
-  auto found = co_await read_production(context, ProductionId::parse(request.path_param("id")));
+  const auto id = co_await path_id<ProductionId>(context, request);
+  auto found = co_await read_production(context, id);
   co_await refuse_unless_allowed(context, caller, action, found.show().seller,
                                  found.show().was_published);
   co_return found;
@@ -95,26 +96,23 @@ Reply respond(Context& context, Found found, int status, bool is_member) {
 
 // GET /api/productions/:id  ->  200 | 404 | 503
 Reply get_production(Context& context, const Request& request) {
-  const auto found =
-      co_await read_production(context, ProductionId::parse(request.path_param("id")));
+  const auto id = co_await path_id<ProductionId>(context, request);
+  const auto found = co_await read_production(context, id);
   const auto is_member = co_await attempt(sees_drafts_of(context, request, found.show().seller));
   co_return co_await respond(context, found, 200, is_member.value_or(false));
 }
 
 Reply change_and_respond(Context& context, ProductionId id, Production::Command command,
                          int status) {
-  const auto changed =
-      co_await attempt(change_production(context.call_by({}), id, std::move(command)));
-  if (!changed) co_return show_problem(changed.error());
-  const Found found{id, *changed};
+  const auto changed = co_await change_production(context.call_by({}), id, std::move(command));
+  const Found found{id, changed};
   co_return co_await respond(context, found, status, /*is_member=*/true);
 }
 
 // POST /api/productions {dates, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
-Reply post_production(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_show);
-  auto form = co_await read_production_form(request.body, nullptr, context.options.validation,
+Reply post_production(Context& context, const Request& request, const JsonValue& body,
+                      const UserId& seller) {
+  auto form = co_await read_production_form(body, nullptr, context.options.validation,
                                             context.market.now());
   co_await refuse_tax_without_invoices(context, seller, form.details);
   const auto claimed = co_await attempt_of(context, request);
@@ -146,19 +144,18 @@ RouteTask<> refuse_common_organizer(Context& context, Found found, std::string o
 
 // PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
 // The body is merged into the version that was read, so only that version may be replaced.
-Reply put_production(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
+Reply put_production(Context& context, const Request& request, const JsonValue& body) {
   for (int tries = 0; tries < edit_attempts_max; ++tries) {
     auto found = co_await own_production(context, request, Action::manage_show);
-    const auto form = co_await read_production_form(
-        request.body, &found.show(), context.options.validation, context.market.now());
+    const auto form = co_await read_production_form(body, &found.show(), context.options.validation,
+                                                    context.market.now());
     co_await refuse_common_organizer(context, found, form.details.organizer);
     co_await refuse_tax_without_invoices(context, found.show().seller, form.details);
     const Production::Command edit = Production::Change{form.edit_by(found.show().seller)};
     const auto edited = co_await attempt(
         change_production(context.call_by({}), found.id, edit, found.production.version));
     if (!edited && is(edited.error(), Rejection::stale_version)) continue;
-    if (!edited) co_return show_problem(edited.error());
+    if (!edited) co_return problem(edited.error());
     found.production = *edited;
     co_return co_await respond(context, found, 200, /*is_member=*/true);
   }
@@ -178,18 +175,17 @@ Validated<std::vector<Production::Date>> without_known(std::vector<Production::D
     if (std::ranges::any_of(known, is_same)) continue;
     if (std::ranges::any_of(known, clashes))
       return tl::unexpected{Complaints{
-          {code::invalid_show, "The production has date " + std::to_string(i + 1) + " already",
-           "dates[" + std::to_string(i) + ']'}}};
+          complaint_of(code::invalid_show, phrase("The production has date {0} already", i + 1),
+                       "dates[" + std::to_string(i) + ']')}};
     added.push_back(wanted[i]);
   }
   return added;
 }
 
 // POST /api/productions/:id/dates {dates}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_dates(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto found = co_await own_production(context, request, Action::manage_show);
-  const auto starts = co_await read_dates(request.body, found.show().details, context.market.now());
+Reply post_dates(Context& context, const Request& request, const JsonValue& body,
+                 const Found& found) {
+  const auto starts = co_await read_dates(body, found.show().details, context.market.now());
   const auto claimed = co_await attempt_of(context, request);
   const auto known = co_await read_dates_of(context, found, /*is_recent=*/false);
   const auto dates = co_await without_known(dates_at(starts, claimed.id), known);
@@ -213,30 +209,21 @@ RouteTask<> refuse_to_publish_all(Context& context, Found found) {
 }
 
 // POST /api/productions/:id/{publish,stop,cancel}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply move_all(Show::Stage stage, Context& context, const Request& request) {
-  const Action action = stage == Show::Stage::cancelled ? Action::cancel_show : Action::manage_show;
-  const auto found = co_await own_production(context, request, action);
+Reply move_all(Show::Stage stage, Context& context, const Request&, const Found& found) {
   if (stage == Show::Stage::published) co_await refuse_to_publish_all(context, found);
   const Production::Command move = Production::Change{Show::MoveTo{found.show().seller, stage}};
   co_return co_await change_and_respond(context, found.id, move, 200);
 }
 
 // GET /api/productions/mine?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-Reply list_mine(Context& context, const Request& request) {
-  constexpr std::string_view path = "/api/productions/mine";
-  const auto seller = co_await seller_for(context, request, Action::view_draft);
-  const auto scope = scope_of(context.history(), request, path, seller.text);
-  const auto wanted = read_page(request, context.options.pages, scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  const auto page = co_await attempt(context.market.productions.productions_of(seller, *wanted));
-  if (!page) co_return list_problem(page.error());
+Reply list_mine(Context& context, const Request& request, const UserId& seller,
+                const Paging& paging) {
+  const auto page =
+      co_await page_from(context.market.productions.productions_of(seller, paging.wanted));
   const auto write = [](JsonWriter& json, const ProductionRow& row) {
     write_production_summary(json, row.id, row.state);
   };
-  auto response =
-      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
-  co_return response;
+  co_return paging.response(request, page, write);
 }
 
 }  // namespace
@@ -248,16 +235,23 @@ const PlanOwner of_production{production_routes::visible_model,  production_rout
 
 void add_production_routes(Routes& routes) {
   using namespace production_routes;
+  const Route post_production_route{post_production, form_body,
+                                    allowed_to(Action::manage_show, seller_for)};
   const Repeats as_it_is = replayed_by(get_production);
-  const auto moving = [](Show::Stage stage) { return std::bind_front(move_all, stage); };
-  routes.on("POST", "/api/productions", post_production, replayed_by(post_production))
-      .on("GET", "/api/productions/mine", list_mine)
+  const auto moving = [](Show::Stage stage, Action action = Action::manage_show) {
+    return Route{std::bind_front(move_all, stage), allowed_to(action, own_production)};
+  };
+  routes.on("POST", "/api/productions", post_production_route, replayed_by(post_production_route))
+      .on("GET", "/api/productions/mine",
+          {list_mine, allowed_to(Action::view_draft, seller_for), Paged{}})
       .on("GET", "/api/productions/:id", get_production)
-      .on("PUT", "/api/productions/:id", put_production, as_it_is)
-      .on("POST", "/api/productions/:id/dates", post_dates, as_it_is)
+      .on("PUT", "/api/productions/:id", {put_production, form_body}, as_it_is)
+      .on("POST", "/api/productions/:id/dates",
+          {post_dates, form_body, allowed_to(Action::manage_show, own_production)}, as_it_is)
       .on("POST", "/api/productions/:id/publish", moving(Show::Stage::published), as_it_is)
       .on("POST", "/api/productions/:id/stop", moving(Show::Stage::stopped), as_it_is)
-      .on("POST", "/api/productions/:id/cancel", moving(Show::Stage::cancelled), as_it_is);
+      .on("POST", "/api/productions/:id/cancel",
+          moving(Show::Stage::cancelled, Action::cancel_show), as_it_is);
 }
 
 }  // namespace usher::http

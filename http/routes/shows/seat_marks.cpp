@@ -6,7 +6,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/shows/cells.hpp"
-#include "http/requests/shows/json_tree.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/shows/seat_view.hpp"
@@ -19,24 +19,22 @@ constexpr std::size_t marked_at_once_max = 2'000;
 
 enum class Marking { hold, release, kind };
 
-Validated<Show::MarkSeats> read_marking(Marking marking, std::string_view json,
+Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
                                         const FoundShow& show) {
-  const auto refused = [](std::string message, std::string field) {
-    return tl::unexpected{Complaints{{code::invalid_seats, std::move(message), std::move(field)}}};
+  const auto refused = [](Phrase message, std::string field) {
+    return tl::unexpected{
+        Complaints{complaint_of(code::invalid_seats, std::move(message), std::move(field))}};
   };
-  const auto body = parse_json_tree(json.empty() ? "{}" : json);
-  const JsonNode* list = body ? body->find("ticketIds") : nullptr;
-  if (!list || list->kind != JsonNode::Kind::array || list->children.empty() ||
-      list->children.size() > marked_at_once_max)
-    return refused(
-        "TicketIds must be a list of 1 to " + std::to_string(marked_at_once_max) + " seats",
-        "ticketIds");
+  const auto list = body.list_of("ticketIds");
+  if (list.empty() || list.size() > marked_at_once_max)
+    return refused(phrase("TicketIds must be a list of 1 to {0} seats", marked_at_once_max),
+                   "ticketIds");
   Show::MarkSeats command{show.state->seller, {}, {}, {}};
-  for (const JsonNode& node : list->children) {
+  for (const JsonValue& node : list) {
     const auto ticket = TicketId::parse(node.text);
     const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
     if (!seat || *seat >= show.state->plan.seats())
-      return refused(quoted_cell(node.text) + " is not a seat of this seating plan",
+      return refused(phrase("{0} is not a seat of this seating plan", quoted_cell(node.text)),
                      "ticketIds[" + std::to_string(command.seats.size()) + ']');
     command.seats.push_back(*seat);
   }
@@ -44,9 +42,9 @@ Validated<Show::MarkSeats> read_marking(Marking marking, std::string_view json,
     command.is_held = marking == Marking::hold;
     return command;
   }
-  if (!body->text_of("kind").empty()) command.kind = read_seat_kind(body->text_of("kind"));
+  if (!body.text_of("kind").empty()) command.kind = read_seat_kind(body.text_of("kind"));
   if (!command.kind)
-    return refused("Kind must be ordinary, wheelchair, companion or unsold", "kind");
+    return refused(phrase("Kind must be ordinary, wheelchair, companion or unsold"), "kind");
   return command;
 }
 
@@ -64,9 +62,8 @@ Reply marks_response(const PlanOwner& owner, Context& context, FoundShow show) {
 }
 
 // GET .../:id/seat-marks  ->  200 | 401 | 403 | 404 | 503
-Reply get_marks(PlanOwner owner, Context& context, const Request& request) {
-  const auto show = co_await owner.own(context, request, Action::hold_seats);
-  co_return co_await marks_response(owner, context, show);
+Reply get_marks(const PlanOwner& owner, Context& context, const Request&, const FoundShow& show) {
+  return marks_response(owner, context, show);
 }
 
 // This only spares the seller a surprise. The answer names any seat that is taken after it.
@@ -76,24 +73,22 @@ RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow sho
   for (std::size_t i = 0; i < seats.size(); ++i)
     if (!is_seat_free(counts.free_seats, seats[i]) &&
         !mark_at(show.state->seat_marks(), seats[i]).is_off_sale())
-      co_return tl::unexpected{problem(Complaints{
-          {code::ticket_reserved, "The seat " + ticket_at(show.id, seats[i]).hex() + " is taken",
-           "ticketIds[" + std::to_string(i) + ']'}})};
+      co_return tl::unexpected{
+          field_error(code::ticket_reserved,
+                      phrase("The seat {0} is taken", ticket_at(show.id, seats[i]).hex()),
+                      "ticketIds[" + std::to_string(i) + ']')};
   co_return {};
 }
 
 // POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
 //   ->  200 | 400 | 401 | 403 | 404 | 503
-Reply mark(PlanOwner owner, Marking marking, Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const Action action = marking == Marking::kind ? Action::manage_show : Action::hold_seats;
-  auto show = co_await owner.own(context, request, action);
-  const auto command = co_await read_marking(marking, request.body, show);
+Reply mark(PlanOwner owner, Marking marking, Context& context, const Request&,
+           const JsonValue& body, FoundShow& show) {
+  const auto command = co_await read_marking(marking, body, show);
   if (marking == Marking::hold || command.kind == SeatKind::unsold)
     co_await refuse_taken(owner, context, show, command.seats);
-  const auto marked = co_await attempt(owner.change(context.call_by(command.by), show.id, command));
-  if (!marked) co_return show_problem(marked.error());
-  show.state = marked->state;
+  const auto marked = co_await owner.change(context.call_by(command.by), show.id, command);
+  show.state = marked.state;
   co_return co_await marks_response(owner, context, show);
 }
 
@@ -104,15 +99,18 @@ void add_seat_mark_routes(Routes& routes) {
   using mark_routes::Marking;
   for (const PlanOwner* owner : {&of_show, &of_production}) {
     const std::string path = owner->is_show ? "/api/shows/:id" : "/api/productions/:id";
-    const Route read = std::bind_front(mark_routes::get_marks, *owner);
-    const auto add = [&](const char* last, Marking marking) {
-      routes.on("POST", path + last, std::bind_front(mark_routes::mark, *owner, marking),
+    const Route read{std::bind_front(mark_routes::get_marks, *owner),
+                     allowed_to(Action::hold_seats, owner->own)};
+    const auto add = [&](const char* last, Marking marking, Action action) {
+      routes.on("POST", path + last,
+                {std::bind_front(mark_routes::mark, *owner, marking), form_body,
+                 allowed_to(action, owner->own)},
                 replayed_by(read));
     };
     routes.on("GET", path + "/seat-marks", read);
-    add("/holds", Marking::hold);
-    add("/holds/release", Marking::release);
-    add("/seat-kinds", Marking::kind);
+    add("/holds", Marking::hold, Action::hold_seats);
+    add("/holds/release", Marking::release, Action::hold_seats);
+    add("/seat-kinds", Marking::kind, Action::manage_show);
   }
 }
 

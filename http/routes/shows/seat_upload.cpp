@@ -57,7 +57,7 @@ struct SeatUpload {
   std::string charset;
   std::string file;
 
-  std::string error;
+  Phrase error;
   std::vector<Show::SeatGroup> groups;
   SeatMarks marks;
   std::string result;  // the stored form, or the preview
@@ -133,9 +133,8 @@ Reply store_upload(PlanOwner owner, Context& context, const Request& request, Fo
   const UserId& seller = show.state->seller;
   Show::StorePlanPiece head{seller, upload.digest, upload.groups, 0, 0, {}};
   if (!upload.marks.empty()) head.marks = upload.marks;
-  const auto stored = co_await attempt(
-      store_plan(context.call_by(seller), owner.change, show.id, head, std::move(upload.result)));
-  if (!stored) co_return show_problem(stored.error());
+  co_await store_plan(context.call_by(seller), owner.change, show.id, head,
+                      std::move(upload.result));
   co_return co_await owner.get(context, request);
 }
 
@@ -159,7 +158,8 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
   const auto flag = [&](const std::string& name, const std::string& subject) {
     const auto value = request.query_param(name).value_or("false");
     if (value != "true" && value != "false")
-      complaints.push_back({code::invalid_parameter, subject + " must be true or false", name});
+      complaints.push_back(complaint_of(code::invalid_parameter,
+                                        phrase("{0} must be true or false", subject), name));
     return value == "true";
   };
   SeatQuery query{flag("preview", "Preview"), flag("columnsOnly", "columnsOnly")};
@@ -169,18 +169,19 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
   if (auto aisles = read_aisle_choice(request.query_param("aisles").value_or("")))
     query.aisles = std::move(*aisles);
   else
-    complaints.push_back({code::invalid_parameter,
-                          "Aisles must be \"all\", or at most " +
-                              std::to_string(AisleChoice::listed_max) +
-                              " IDs of warnings, separated by commas",
-                          "aisles"});
+    complaints.push_back(complaint_of(
+        code::invalid_parameter,
+        phrase("Aisles must be \"all\", or at most {0} IDs of warnings, separated by commas",
+               AisleChoice::listed_max),
+        "aisles"));
   if (auto unsold = names_in(request.query_param("unsold").value_or("")))
     query.unsold = *std::move(unsold);
   else
-    complaints.push_back({code::invalid_parameter,
-                          "Unsold must be at most " + std::to_string(Show::categories_max) +
-                              " names of categories, separated by commas",
-                          "unsold"});
+    complaints.push_back(
+        complaint_of(code::invalid_parameter,
+                     phrase("Unsold must be at most {0} names of categories, separated by commas",
+                            Show::categories_max),
+                     "unsold"));
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return query;
 }
@@ -188,17 +189,20 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
 Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
   const auto show = co_await owner.own(context, request, Action::manage_show);
   if (show.state->stage != Show::Stage::draft)
-    co_return error_response(400, code::invalid_show, "Only the seats of a draft can be changed");
+    co_return error_response(400, code::invalid_show,
+                             phrase("Only the seats of a draft can be changed"));
   co_await required_version(request, *show.state);
   const auto query = co_await read_seat_query(request);
   const auto upload = std::make_shared<SeatUpload>();
   if (!upload->read_content_type(request.headers.joined("Content-Type").value_or("")))
-    co_return error_response(415, code::unsupported_media_type,
-                             "Send seats as text/csv, or a pretix plan as application/json");
+    co_return error_response(
+        415, code::unsupported_media_type,
+        phrase("Send seats as text/csv, or a pretix plan as application/json"));
   if (request.headers.find("Content-Encoding").value_or("identity") != "identity")
-    co_return error_response(415, code::unsupported_encoding, "The body must not be compressed");
+    co_return error_response(415, code::unsupported_encoding,
+                             phrase("The body must not be compressed"));
   if (upload->is_json && (query.is_columns_only || query.columns != ColumnMapping{}))
-    co_return error_response(400, code::invalid_parameter, "Only a CSV file has columns");
+    co_return error_response(400, code::invalid_parameter, phrase("Only a CSV file has columns"));
   upload->is_columns_only = query.is_columns_only;
   upload->show = show.id;
   upload->rules = {context.options.validation,
@@ -227,8 +231,8 @@ Reply replay_seats(PlanOwner owner, Context& context, const Request& request) {
 
 void add_seat_import_routes(Routes& routes) {
   const auto add = [&routes](std::string_view path, const PlanOwner& owner, Conditions conditions) {
-    routes.on("PUT", path, std::bind_front(put_seats, owner), conditions,
-              replayed_by(std::bind_front(replay_seats, owner)));
+    routes.upload(path, std::bind_front(put_seats, owner),
+                  replayed_by(std::bind_front(replay_seats, owner)), conditions);
   };
   add("/api/shows/:id/seats", of_show, Conditions::judged);
   add("/api/productions/:id/seats", of_production, Conditions::refused);

@@ -7,6 +7,7 @@
 #include "actors/market/shows/show_control.hpp"
 #include "http/front/accept.hpp"
 #include "http/front/json.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/compression.hpp"
@@ -65,8 +66,7 @@ Task<Plans::Value> plan_of(Plans& plans, Context& context, const PlanOwner& owne
 }
 
 Reply get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
-               const Request& request) {
-  const auto show = co_await owner.visible(context, request);
+               const Request& request, const FoundShow& show) {
   const auto plan = co_await plan_of(*plans, context, owner, show);
   auto response = json_response(200, {});
   const LoadedPlan& loaded = *plan;
@@ -88,7 +88,8 @@ struct SeatRange {
   std::uint64_t limit = 0;
 };
 
-Validated<SeatRange> read_range(const Request& request, std::size_t rows_max) {
+Validated<SeatRange> read_range(const Context& context, const Request& request) {
+  const std::size_t rows_max = context.options.pages.unpaged_rows_max;
   if (auto unknown = unknown_parameters(request, {"limit", "after"}); !unknown.empty())
     return tl::unexpected{std::move(unknown)};
   const auto first = read_number(request, "after", 0, Show::places_max, 0);
@@ -141,9 +142,8 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
   return response;
 }
 
-Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request& request) {
-  const auto range = co_await read_range(request, context.options.pages.unpaged_rows_max);
-  const auto show = co_await visible_show(context, request);
+Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request&, SeatRange range,
+                 const FoundShow& show) {
   const auto plan = co_await plan_of(*plans, context, of_show, show);
   const auto counts = co_await read_allocation(context, show, Allocator::ReadAvailability{true});
   co_return seat_list(show.view(context, &counts.state->availability), plan->plan, range);
@@ -161,16 +161,15 @@ Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,
   co_return std::make_shared<const AvailabilityUpdates>(view, previous.get());
 }
 
-Reply get_availability(std::shared_ptr<Updates> updates, Context& context, const Request& request) {
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply get_availability(std::shared_ptr<Updates> updates, Context& context, const Request& request,
+                       const ShowId& id) {
   const Updates::Read read = [call = context.call_by({}), id,
                               currency = context.options.currency()](
                                  Updates::Value previous, Callback<Updates::Value> done) {
-    load_updates(call, *id, currency, std::move(previous)).start(std::move(done));
+    load_updates(call, id, currency, std::move(previous)).start(std::move(done));
   };
   const auto current = co_await from_callback<Updates::Value>(
-      std::bind_front(&Updates::get, updates, id->hex(), context.steady_now(), read));
+      std::bind_front(&Updates::get, updates, id.hex(), context.steady_now(), read));
   co_return json_response(200, current->since(request.query_param("since").value_or("")));
 }
 
@@ -182,12 +181,15 @@ void add_show_seat_routes(Routes& routes) {
                                                           seat_routes::plan_cache_bytes_max);
   const auto updates = std::make_shared<seat_routes::Updates>(
       seat_routes::availability_age_ms_max, seat_routes::availability_cache_bytes_max);
-  routes.on("GET", "/api/shows/:id/plan", std::bind_front(seat_routes::get_plan, plans, of_show))
+  routes
+      .on("GET", "/api/shows/:id/plan",
+          {std::bind_front(seat_routes::get_plan, plans, of_show), of_show.visible})
       .on("GET", "/api/productions/:id/plan",
-          std::bind_front(seat_routes::get_plan, plans, of_production))
-      .on("GET", "/api/shows/:id/seats", std::bind_front(seat_routes::list_seats, plans))
+          {std::bind_front(seat_routes::get_plan, plans, of_production), of_production.visible})
+      .on("GET", "/api/shows/:id/seats",
+          {std::bind_front(seat_routes::list_seats, plans), seat_routes::read_range, visible_show})
       .on("GET", "/api/shows/:id/availability",
-          std::bind_front(seat_routes::get_availability, updates));
+          {std::bind_front(seat_routes::get_availability, updates), path_id<ShowId>});
 }
 
 }  // namespace usher::http

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "actors/market/domain/shows/time_faults.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
@@ -21,10 +21,9 @@ namespace {
 bool is_public(const Show::State& show) { return show.was_published && !show.is_taken_down; }
 
 RouteTask<FoundShow> any_show(Context& context, const Request& request) {
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{not_found()};
-  const auto show = co_await context.market.shows.get(*id, context.deadline());
-  co_return FoundShow{*id, show.state};
+  const auto id = co_await path_id<ShowId>(context, request);
+  const auto show = co_await context.market.shows.get(id, context.deadline());
+  co_return FoundShow{id, show.state};
 }
 
 Task<std::string> plan_bytes(Invocation call, ShowId id, Show::StoredPlan plan) {
@@ -99,11 +98,10 @@ RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
   if (invoicer) co_return {};
   if (!is(invoicer.error(), Rejection::not_found))
     co_return tl::unexpected{problem(invoicer.error())};
-  co_return tl::unexpected{
-      problem(Complaints{{code::invalid_invoice_details,
-                          "A show with a tax rate gets invoices, so an owner or a manager "
-                          "must enter the invoice details first",
-                          "taxRate"}})};
+  co_return tl::unexpected{field_error(code::invalid_invoice_details,
+                                       phrase("A show with a tax rate gets invoices, so an owner "
+                                              "or a manager must enter the invoice details first"),
+                                       "taxRate")};
 }
 
 RouteTask<> name_organizer(Context& context, UserId seller, Show::Details& details) {
@@ -118,7 +116,7 @@ tl::expected<std::optional<Version>, Response> required_version(const Request& r
                                                                 const Show::State& show) {
   if (request.headers.find("If-None-Match") || request.headers.find("If-Unmodified-Since"))
     return tl::unexpected{
-        error_response(400, code::invalid_precondition, "Only If-Match is supported here")};
+        error_response(400, code::invalid_precondition, phrase("Only If-Match is supported here"))};
   const std::string header = request.headers.joined("If-Match").value_or("*");
   if (header == "*") return std::nullopt;
   for (std::string_view list = is_etag_list(header) ? std::string_view{header} : "";
@@ -163,15 +161,6 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
 Reply get_show(Context& context, const Request& request) {
   const auto show = co_await visible_show(context, request);
   co_return co_await show_response(context, request, show, 200);
-}
-
-Response show_problem(const Refusal& refusal) {
-  if (!is(refusal, Rejection::invalid_show) || refusal.detail.empty()) return problem(refusal);
-  Complaint complaint{code::invalid_show, refusal.detail};
-  if (refusal.detail == time_faults::end) complaint.field = "endsAt";
-  if (refusal.detail == time_faults::doors) complaint.field = "doorsAt";
-  if (refusal.detail == time_faults::sale) complaint.field = "saleOpensAt";
-  return problem(Complaints{std::move(complaint)});
 }
 
 std::string show_page_url(const Context& context, const Request& request, const ShowId& id) {

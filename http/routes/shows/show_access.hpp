@@ -68,8 +68,6 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
                     const Voucher::State* code = nullptr);
 // GET /api/shows/:id, which also answers repeated writes.
 Reply get_show(Context& context, const Request& request);
-// Adds the reason to invalid_show.
-[[nodiscard]] Response show_problem(const Refusal& refusal);
 // Empty if the request names no usable host.
 [[nodiscard]] std::string show_page_url(const Context& context, const Request& request,
                                         const ShowId& id);

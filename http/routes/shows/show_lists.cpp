@@ -8,7 +8,8 @@
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
-#include "http/routes/listing.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/paging.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -17,13 +18,6 @@ namespace usher::http {
 namespace {
 
 constexpr DurationMs show_day_ms = 24 * 3'600'000;
-
-// Shows are large, so a list of them is always paged.
-PageLimits show_page_limits(const Context& context) {
-  PageLimits limits = context.options.pages;
-  limits.unpaged_rows_max = limits.rows_max;
-  return limits;
-}
 
 // A date is the venue's, so the instant is widened by `slack` to cover every zone.
 bool read_start_bound(std::string_view text, DurationMs slack, TimeMs& instant, std::string& date) {
@@ -40,26 +34,27 @@ TimeMs earliest_listed_start(const Context& context) {
   return context.market.now() / 1000 * 1000 - show_day_ms;
 }
 
-Validated<ShowSearch> read_show_search(const Context& context, const Request& request,
-                                       const ListScope& scope) {
+tl::expected<ShowSearch, Response> read_show_search(const Context& context, const Request& request,
+                                                    const ListScope& scope) {
   Complaints complaints = unknown_parameters(request, {"limit", "after", "q", "from", "to"});
-  PageLimits limits = show_page_limits(context);
+  PageLimits limits = context.options.pages;
+  limits.unpaged_rows_max = limits.rows_max;  // shows are large
   limits.any_parameters = true;
   auto common = read_search(request, limits, scope);
   if (!common) return tl::unexpected{common.error()};
   ShowSearch search;
   search.text = std::move(common->text);
   search.page = std::move(common->page);
-  search.page.may_be_partial = prefers_partial(request);
   search.from = earliest_listed_start(context);
   if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
                         search.from_date))
-    complaints.push_back(
-        {code::invalid_parameter, "From must be a date such as 2027-06-14", "from"});
+    complaints.push_back(complaint_of(code::invalid_parameter,
+                                      phrase("From must be a date such as 2027-06-14"), "from"));
   if (!read_start_bound(request.query_param("to").value_or(""), 2 * show_day_ms, search.to,
                         search.to_date))
-    complaints.push_back({code::invalid_parameter, "To must be a date such as 2027-06-14", "to"});
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+    complaints.push_back(complaint_of(code::invalid_parameter,
+                                      phrase("To must be a date such as 2027-06-14"), "to"));
+  if (!complaints.empty()) return tl::unexpected{problem(std::move(complaints))};
   return search;
 }
 
@@ -86,28 +81,21 @@ Reply show_list(Context& context, const Request& request, std::string_view path,
   co_return response;
 }
 
-Reply list_shows(Context& context, const Request& request) {
-  constexpr std::string_view path = "/api/shows";
+Reply list_shows(Context& context, const Request& request, bool may_be_partial) {
+  const std::string_view path = request.pattern;
   const std::string from{request.query_param("from").value_or("")};
   const auto scope = scope_of(context.history(), request, path, from);
-  const auto search = read_show_search(context, request, scope);
-  if (!search) co_return list_problem(search.error());
-  const auto page = co_await attempt(context.market.shows.search(*search));
-  if (!page) co_return list_problem(page.error());
-  co_return co_await show_list(context, request, path, scope, *page);
+  auto search = co_await read_show_search(context, request, scope);
+  search.page.may_be_partial = may_be_partial;
+  const auto page = co_await page_from(context.market.shows.search(search));
+  co_return co_await show_list(context, request, path, scope, page);
 }
 
-Reply list_my_shows(Context& context, const Request& request) {
-  constexpr std::string_view path = "/api/shows/mine";
-  const auto seller = co_await seller_for(context, request, Action::view_draft);
-  const auto scope = scope_of(context.history(), request, path, seller.text);
-  auto wanted = read_page(request, show_page_limits(context), scope);
-  if (!wanted) co_return list_problem(wanted.error());
-  wanted->may_be_partial = prefers_partial(request);
-  const auto page = co_await attempt(context.market.shows.shows_of(seller, *wanted));
-  if (!page) co_return list_problem(page.error());
-  auto response =
-      co_await response_of(show_list(context, request, path, scope, *page, /*is_for_member=*/true));
+Reply list_my_shows(Context& context, const Request& request, const UserId& seller,
+                    const Paging& paging) {
+  const auto page = co_await page_from(context.market.shows.shows_of(seller, paging.wanted));
+  auto response = co_await response_of(
+      show_list(context, request, paging.path, paging.scope, page, /*is_for_member=*/true));
   response.header("Cache-Control", "private, no-cache");
   co_return response;
 }
@@ -145,8 +133,10 @@ RouteTask<std::string> first_posters_json(Context& context, const Request& reque
 }
 
 void add_show_list_routes(Routes& routes) {
-  routes.on("GET", "/api/shows", marking_partial_answers(list_shows))
-      .on("GET", "/api/shows/mine", marking_partial_answers(list_my_shows));
+  routes.on("GET", "/api/shows", {list_shows, PartialAllowed{}})
+      .on("GET", "/api/shows/mine",
+          {list_my_shows, allowed_to(Action::view_draft, seller_for),
+           Paged{.has_large_rows = true, .may_be_partial = true}});
 }
 
 }  // namespace usher::http

@@ -6,6 +6,7 @@
 #include "actors/market/shows/shared_reads.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
 
 namespace usher::http {
@@ -61,15 +62,14 @@ Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
 }
 
 // GET /api/shows/:id/resales  ->  200 | 404 | 503
-Reply get_resales(std::shared_ptr<Cache> cache, Context& context, const Request& request) {
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
+Reply get_resales(std::shared_ptr<Cache> cache, Context& context, const Request&,
+                  const ShowId& id) {
   const Cache::Read read = [call = context.call_by({}), id, currency = context.options.currency()](
                                const Cache::Value&, Callback<Cache::Value> done) {
-    load(call, *id, currency).start(std::move(done));
+    load(call, id, currency).start(std::move(done));
   };
   const auto current = co_await from_callback<Cache::Value>(
-      std::bind_front(&Cache::get, cache, id->hex(), context.steady_now(), read));
+      std::bind_front(&Cache::get, cache, id.hex(), context.steady_now(), read));
   auto response = json_response(200, {});
   response.shared_body = std::shared_ptr<const std::string>(current, &current->json);
   response.header("ETag", current->etag);
@@ -82,7 +82,8 @@ Reply get_resales(std::shared_ptr<Cache> cache, Context& context, const Request&
 void add_show_resale_routes(Routes& routes) {
   const auto cache = std::make_shared<show_resales::Cache>(show_resales::age_ms_max,
                                                            show_resales::cache_bytes_max);
-  routes.on("GET", "/api/shows/:id/resales", std::bind_front(show_resales::get_resales, cache));
+  routes.on("GET", "/api/shows/:id/resales",
+            {std::bind_front(show_resales::get_resales, cache), path_id<ShowId>});
 }
 
 }  // namespace usher::http

@@ -5,6 +5,7 @@
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/downloads.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/shows/sales_csv.hpp"
 
@@ -15,8 +16,7 @@ constexpr std::size_t sales_export_page_rows = 2'000;
 // An export is built in memory: up to about 200 MB for the largest show.
 constexpr long sales_exports_max = 4;
 
-Reply get_show_sales(Context& context, const Request& request) {
-  const auto show = co_await own_show(context, request, Action::view_sale);
+Reply get_show_sales(Context& context, const Request&, const FoundShow& show) {
   const auto counts = co_await read_allocation(context, show, Allocator::ReadSales{});
   const Allocator::State& state = *counts.state;
   co_return private_json(200,
@@ -62,8 +62,7 @@ RouteTask<> write_sales(Context& context, ShowId show, PageRequest wanted, Sales
 }
 
 Reply export_show_sales(std::shared_ptr<std::atomic<long>> exports, Context& context,
-                        const Request& request) {
-  const auto show = co_await own_show(context, request, Action::view_sale);
+                        const Request& request, const FoundShow& show) {
   const auto separator = co_await read_separator(request);
   const RunningExport running{*exports};
   if (!running.is_allowed) co_return too_many_requests(1);
@@ -79,8 +78,10 @@ Reply export_show_sales(std::shared_ptr<std::atomic<long>> exports, Context& con
 
 void add_show_sales_routes(Routes& routes) {
   const auto exports = std::make_shared<std::atomic<long>>(0);
-  routes.on("GET", "/api/shows/:id/sales", get_show_sales)
-      .on("GET", "/api/shows/:id/sales.csv", std::bind_front(export_show_sales, exports));
+  routes
+      .on("GET", "/api/shows/:id/sales", {get_show_sales, allowed_to(Action::view_sale, own_show)})
+      .on("GET", "/api/shows/:id/sales.csv",
+          {std::bind_front(export_show_sales, exports), allowed_to(Action::view_sale, own_show)});
 }
 
 }  // namespace usher::http

@@ -8,6 +8,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -30,18 +31,16 @@ RouteTask<> refuse_over_quota(Context& context, UserId seller, ShowId id, bool i
 
 Reply respond_with_new(Context& context, const Request& request, ShowId id,
                        Task<Seen<Show>> create) {
-  const auto show = co_await attempt(std::move(create));
-  if (!show) co_return show_problem(show.error());
-  const FoundShow created{id, show->state};
+  const auto show = co_await std::move(create);
+  const FoundShow created{id, show.state};
   Response response = co_await response_of(show_response(context, request, created, 201));
   response.header("Location", "/api/shows/" + id.hex());
   co_return response;
 }
 
-Reply post_show(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto seller = co_await seller_for(context, request, Action::manage_show);
-  const auto form = co_await read_show_form(request.body, nullptr, context.options.validation);
+Reply post_show(Context& context, const Request& request, const JsonValue& body,
+                const UserId& seller) {
+  const auto form = co_await read_show_form(body, nullptr, context.options.validation);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Show::Command create = Show::Create{seller, form.details, form.categories};
@@ -61,13 +60,12 @@ Reply post_show(Context& context, const Request& request) {
 }
 
 // POST /api/shows/:id/copy {startsAt, ...}  ->  201 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_copy(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
-  const auto source = co_await own_show(context, request, Action::manage_show);
+Reply post_copy(Context& context, const Request& request, const JsonValue& body,
+                const FoundShow& source) {
   const Show::State& state = *source.state;
   if (state.is_taken_down)
-    co_return error_response(400, code::invalid_show, "A removed show cannot be copied");
-  const auto form = co_await read_copy_form(request.body, state, context.options.validation);
+    co_return error_response(400, code::invalid_show, phrase("A removed show cannot be copied"));
+  const auto form = co_await read_copy_form(body, state, context.options.validation);
   co_await refuse_tax_without_invoices(context, state.seller, form.details);
   const auto claimed = co_await attempt_of(context, request);
   const ShowId id = aligned_show_id(claimed.id);
@@ -78,12 +76,11 @@ Reply post_copy(Context& context, const Request& request) {
 }
 
 // The body is merged into the version that was read, so only that version may be replaced.
-Reply put_show(Context& context, const Request& request) {
-  co_await parse_body(request, context.options.body);
+Reply put_show(Context& context, const Request& request, const JsonValue& body) {
   for (int tries = 1;; ++tries) {
     const auto show = co_await own_show(context, request, Action::manage_show);
     const Show::State& state = *show.state;
-    const auto form = co_await read_show_form(request.body, &state, context.options.validation);
+    const auto form = co_await read_show_form(body, &state, context.options.validation);
     co_await required_version(request, state);
     co_await refuse_organizer(context, show, form.details.organizer);
     co_await refuse_tax_without_invoices(context, state.seller, form.details);
@@ -96,7 +93,7 @@ Reply put_show(Context& context, const Request& request) {
       co_return co_await show_response(context, request, changed, 200);
     }
     if (!is(edited.error(), Rejection::stale_version) || tries == show_edit_attempts_max)
-      co_return show_problem(edited.error());
+      co_return problem(edited.error());
   }
 }
 
@@ -114,31 +111,26 @@ Reply move_show(Show::Stage stage, Context& context, const Request& request) {
     command.by.reset();
   }
   const AskOptions options{context.deadline(), version};
-  const auto moved = co_await attempt(context.market.shows.ask(show.id, command, options));
-  if (!moved) co_return show_problem(moved.error());
-  const FoundShow changed{show.id, moved->state};
+  const auto moved = co_await context.market.shows.ask(show.id, command, options);
+  const FoundShow changed{show.id, moved.state};
   co_return co_await show_response(context, request, changed, 200);
 }
 
 // DELETE /api/admin/shows/:id {reason}  ->  204 | 400 | 401 | 404 | 412 | 503
-Reply delete_show(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto show = co_await context.market.shows.get(*id, context.deadline());
+Reply delete_show(Context& context, const Request& request, const ShowId& id) {
+  const auto show = co_await context.market.shows.get(id, context.deadline());
   const auto version = co_await required_version(request, *show.state);
-  co_await refuse_unless_audited(context, request, AuditAction::take_down_show, id->hex());
+  co_await refuse_unless_audited(context, request, AuditAction::take_down_show, id.hex());
   const AskOptions options{context.deadline(), version};
-  const auto removed = co_await context.market.shows.ask(*id, Show::TakeDown{}, options);
-  hide_show(*id);
+  const auto removed = co_await context.market.shows.ask(id, Show::TakeDown{}, options);
+  hide_show(id);
   // It is answered with the allocator's first batch, which has all tickets of a small show.
-  const FoundShow found{*id, removed.state};
+  const FoundShow found{id, removed.state};
   co_await attempt(read_allocation(context, found, Allocator::ReadAvailability{}));
   co_return no_content();
 }
 
-Reply get_show_calendar(Context& context, const Request& request) {
-  const auto show = co_await visible_show(context, request);
+Reply get_show_calendar(Context& context, const Request& request, const FoundShow& show) {
   Response response;
   response.body = calendar_of(show.id, *show.state, show_page_url(context, request, show.id));
   response.header("Content-Type", "text/calendar; charset=utf-8");
@@ -149,19 +141,23 @@ Reply get_show_calendar(Context& context, const Request& request) {
 }  // namespace
 
 void add_show_routes(Routes& routes) {
+  const Route post_copy_route{post_copy, form_body, allowed_to(Action::manage_show, own_show)};
   const Repeats as_it_is = replayed_by(get_show);
   const auto moving = [](Show::Stage stage) { return std::bind_front(move_show, stage); };
-  routes.on("POST", "/api/shows", post_show, claims_key)
-      .on("POST", "/api/shows/:id/copy", post_copy, replayed_by(post_copy))
+  routes
+      .on("POST", "/api/shows", {post_show, form_body, allowed_to(Action::manage_show, seller_for)},
+          claims_key)
+      .on("POST", "/api/shows/:id/copy", post_copy_route, replayed_by(post_copy_route))
       .on("GET", "/api/shows/:id", get_show)
-      .on("PUT", "/api/shows/:id", put_show, Conditions::judged, as_it_is)
+      .on("PUT", "/api/shows/:id", {put_show, form_body}, Conditions::judged, as_it_is)
       .on("POST", "/api/shows/:id/publish", moving(Show::Stage::published), Conditions::judged,
           as_it_is)
       .on("POST", "/api/shows/:id/stop", moving(Show::Stage::stopped), Conditions::judged, as_it_is)
       .on("POST", "/api/shows/:id/cancel", moving(Show::Stage::cancelled), Conditions::judged,
           as_it_is)
-      .on("DELETE", "/api/admin/shows/:id", delete_show, Conditions::judged)
-      .on("GET", "/api/shows/:id/calendar.ics", get_show_calendar);
+      .on("DELETE", "/api/admin/shows/:id", {delete_show, operator_only, path_id<ShowId>},
+          Conditions::judged)
+      .on("GET", "/api/shows/:id/calendar.ics", {get_show_calendar, visible_show});
   add_show_list_routes(routes);
   add_show_seat_routes(routes);
   add_seat_import_routes(routes);

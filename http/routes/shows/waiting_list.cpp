@@ -3,6 +3,7 @@
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/order_request.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -26,45 +27,47 @@ void write_waiting_place(JsonWriter& json, const WaitingPlace& place) {
   json.end_object();
 }
 
-RouteTask<Seen<Allocator>> ask_waiting_list(Context& context, const Request& request,
-                                            const ShowId& show, const UserId& user) {
-  if (request.method == "POST") {
-    const BodyRules rules{};
-    co_await parse_body(request, rules);
-    const auto wish = co_await read_wish(request.body);
-    co_return co_await join_waiting_list(context.call_by(user), show, wish.category, wish.quantity,
-                                         queue_token(request, show));
-  }
-  Allocator::Command command = Allocator::ReadPlace{user};
-  if (request.method == "DELETE") command = Allocator::LeaveList{user};
-  co_return co_await context.market.allocation.allocate(show, std::move(command),
-                                                        context.deadline());
+Response waiting_place_response(int status, const Seen<Allocator>& answer) {
+  return private_json(
+      status, json_of([&](JsonWriter& json) { write_waiting_place(json, answer.state->place); }));
 }
 
-// GET -> 200, POST {category?, quantity?} -> 201 | 400, DELETE -> 204; all 401 | 404 | 503
-Reply use_waiting_list(Context& context, const Request& request) {
-  const auto session = co_await signed_in(context, request);
-  const auto show = co_await visible_show(context, request);
-  const bool joins = request.method == "POST";
-  const auto answer = co_await ask_waiting_list(context, request, show.id, session.user);
-
-  if (request.method == "DELETE") co_return no_content();
-  auto body = json_of([&](JsonWriter& json) { write_waiting_place(json, answer.state->place); });
-  co_return private_json(joins ? 201 : 200, std::move(body));
+// GET  ->  200 | 401 | 404 | 503
+Reply get_waiting_place(Context& context, const Request&, const Session& session,
+                        const FoundShow& show) {
+  const Allocator::Command read = Allocator::ReadPlace{session.user};
+  const auto answer =
+      co_await context.market.allocation.allocate(show.id, read, context.deadline());
+  co_return waiting_place_response(200, answer);
 }
 
-Reply replay_joining(Context& context, const Request& request) {
-  Request read = request;
-  read.method = "GET";
-  co_return co_await use_waiting_list(context, read);
+// POST {category?, quantity?}  ->  201 | 400 | 401 | 404 | 503
+Reply post_waiting_place(Context& context, const Request& request, const Session& session,
+                         const FoundShow& show, const JsonValue& body) {
+  const auto wish = co_await read_wish(body);
+  const auto answer =
+      co_await join_waiting_list(context.call_by(session.user), show.id, wish.category,
+                                 wish.quantity, queue_token(request, show.id));
+  co_return waiting_place_response(201, answer);
+}
+
+// DELETE  ->  204 | 401 | 404 | 503
+Reply delete_waiting_place(Context& context, const Request&, const Session& session,
+                           const FoundShow& show) {
+  const Allocator::Command leave = Allocator::LeaveList{session.user};
+  co_await context.market.allocation.allocate(show.id, leave, context.deadline());
+  co_return no_content();
 }
 
 }  // namespace
 
 void add_waiting_list_routes(Routes& routes) {
-  routes.on("GET", "/api/shows/:id/waiting-list", use_waiting_list)
-      .on("POST", "/api/shows/:id/waiting-list", use_waiting_list, replayed_by(replay_joining))
-      .on("DELETE", "/api/shows/:id/waiting-list", use_waiting_list);
+  constexpr std::string_view path = "/api/shows/:id/waiting-list";
+  const Route read{get_waiting_place, signed_in, visible_show};
+  routes.on("GET", path, read)
+      .on("POST", path, {post_waiting_place, signed_in, visible_show, strict_body},
+          replayed_by(read))
+      .on("DELETE", path, {delete_waiting_place, signed_in, visible_show});
 }
 
 }  // namespace usher::http

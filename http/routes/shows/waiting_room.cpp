@@ -6,6 +6,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/json_views.hpp"
 
@@ -43,13 +44,11 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
 }
 
 // POST (join), GET (poll) and DELETE (leave) /api/shows/:id/queue  ->  200 | 401 | 404 | 503
-Reply queue(RoomAction action, Context& context, const Request& request) {
-  const auto session = co_await user_or_visitor(context, request);
-  const auto id = ShowId::parse(request.path_param("id"));
-  if (!id) co_return not_found();
-  const auto visited = co_await context.market.rooms.visit(context.call_by(session.user), *id,
-                                                           action, queue_token(request, *id));
-  co_return place_response(context, *id, visited);
+Reply queue(RoomAction action, Context& context, const Request& request, const Session& session,
+            const ShowId& id) {
+  const auto visited = co_await context.market.rooms.visit(context.call_by(session.user), id,
+                                                           action, queue_token(request, id));
+  co_return place_response(context, id, visited);
 }
 
 }  // namespace
@@ -64,7 +63,7 @@ std::string queue_token(const Request& request, const ShowId& show) {
 
 void add_waiting_room_routes(Routes& routes) {
   const auto route = [](WaitingRoom::Action action) {
-    return std::bind_front(room_routes::queue, action);
+    return Route{std::bind_front(room_routes::queue, action), user_or_visitor, path_id<ShowId>};
   };
   routes.on("POST", "/api/shows/:id/queue", route(WaitingRoom::Action::join), harmless_repeats)
       .on("GET", "/api/shows/:id/queue", route(WaitingRoom::Action::check))

@@ -76,18 +76,20 @@ std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::Stat
   return std::nullopt;
 }
 
-std::string_view why_not_moved(const OrderId& id, const Order::State& order,
-                               const TicketId& ticket_id, const Ticket::State& ticket) {
-  if (order.resale || order.find_resale(ticket_id)) return "was resold";
+Phrase why_not_moved(const OrderId& id, const Order::State& order, const TicketId& ticket_id,
+                     const Ticket::State& ticket) {
+  if (order.resale || order.find_resale(ticket_id)) return phrase("was resold");
   if (!ticket.valid_code() || ticket.sale()->order != id || ticket.withdrawn ||
       order.find_return(ticket_id))
-    return "is no longer valid";
-  if (ticket.admission) return "has been used. Undo its check-in first";
-  if (ticket.resale) return "is offered for resale. Its holder must withdraw the offer first";
-  if (restriction_of(order, ticket_id)) return "is being refunded, or its payment is disputed";
+    return phrase("is no longer valid");
+  if (ticket.admission) return phrase("has been used. Undo its check-in first");
+  if (ticket.resale)
+    return phrase("is offered for resale. Its holder must withdraw the offer first");
+  if (restriction_of(order, ticket_id))
+    return phrase("is being refunded, or its payment is disputed");
   const auto stranded = stranded_tickets(order);
   if (std::ranges::count(stranded, ticket_id, &Handback::ticket) > 0)
-    return "belongs to a closed account";
+    return phrase("belongs to a closed account");
   return {};
 }
 

@@ -7,6 +7,7 @@
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -32,9 +33,8 @@ namespace usher {
 
 // Why a ticket of this paid order cannot be exchanged for another seat, or empty. The text
 // continues a sentence that begins with the ticket.
-[[nodiscard]] std::string_view why_not_moved(const OrderId& id, const Order::State& order,
-                                             const TicketId& ticket_id,
-                                             const Ticket::State& ticket);
+[[nodiscard]] Phrase why_not_moved(const OrderId& id, const Order::State& order,
+                                   const TicketId& ticket_id, const Ticket::State& ticket);
 
 // These three find what release 0.3.0 got wrong, before books are opened.
 [[nodiscard]] bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,

@@ -7,6 +7,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/pricing.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -24,6 +25,8 @@ struct OrderedSeat {
 
 // "Stalls, row A, seat 7", or the category for general admission.
 [[nodiscard]] std::string seat_text(const OrderedSeat& seat);
+// The same for a message.
+[[nodiscard]] Phrase seat_phrase(const OrderedSeat& seat);
 
 // The code that an order was placed with.
 struct UsedCode {

@@ -12,6 +12,13 @@ std::string seat_text(const OrderedSeat& seat) {
   return text + "seat " + seat.number;
 }
 
+Phrase seat_phrase(const OrderedSeat& seat) {
+  if (seat.number.empty()) return phrase("{0}", seat.category);
+  const std::string section = seat.section.empty() ? "" : seat.section + ", ";
+  if (seat.row.empty()) return phrase("{0}seat {1}", section, seat.number);
+  return phrase("{0}row {1}, seat {2}", section, seat.row, seat.number);
+}
+
 std::string_view name_of(Tender tender) {
   if (tender == Tender::cash) return "cash";
   return tender == Tender::terminal ? "terminal" : "complimentary";

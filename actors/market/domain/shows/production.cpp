@@ -25,22 +25,22 @@ std::vector<Production::Date> new_dates(const State& state, std::vector<Producti
 }
 
 // Empty if the command keeps within the limits.
-std::string excess_of(const State* state, const Production::Command& command) {
+Phrase excess_of(const State* state, const Production::Command& command) {
   std::size_t dates = state ? state->dates.size() : 0;
   std::size_t pieces = state ? state->show.plan.pieces.size() : 0;
   if (const auto* create = std::get_if<Production::Create>(&command)) dates = create->dates.size();
   if (const auto* add = std::get_if<Production::AddDates>(&command); add && state) {
-    if (state->show.stage == Show::Stage::cancelled) return "The production is cancelled";
+    if (state->show.stage == Show::Stage::cancelled) return phrase("The production is cancelled");
     dates += new_dates(*state, add->dates).size();
   }
   if (const auto* change = std::get_if<Production::Change>(&command))
     if (const auto* piece = std::get_if<Show::StorePlanPiece>(&change->command))
       pieces = std::min<std::size_t>(piece->count, Show::plan_pieces_max);
   if (dates > Production::dates_max)
-    return "A production can have at most " + std::to_string(Production::dates_max) + " dates";
+    return phrase("A production can have at most {0} dates", Production::dates_max);
   if (dates * pieces > Production::copied_pieces_max)
-    return "With a seating plan of this size, a production can have at most " +
-           std::to_string(Production::copied_pieces_max / pieces) + " dates";
+    return phrase("With a seating plan of this size, a production can have at most {0} dates",
+                  Production::copied_pieces_max / pieces);
   return {};
 }
 
@@ -158,13 +158,12 @@ std::vector<Reminder> Production::reminders(const State& state) {
   return {{ReminderName::update_dates, state.changed_at}};
 }
 
-std::string Production::objection(const State* state, const Command& command) {
-  if (std::string excess = production_rules::excess_of(state, command); !excess.empty())
-    return excess;
+Phrase Production::objection(const State* state, const Command& command) {
+  if (Phrase excess = production_rules::excess_of(state, command); !excess.empty()) return excess;
   if (const auto* create = std::get_if<Create>(&command))
     return Show::objection(nullptr, create->model);
   const auto* change = std::get_if<Change>(&command);
-  return change && state ? Show::objection(&state->show, change->command) : std::string{};
+  return change && state ? Show::objection(&state->show, change->command) : Phrase{};
 }
 
 }  // namespace usher

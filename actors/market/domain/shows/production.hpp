@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "actors/market/domain/shows/show.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -103,7 +104,7 @@ struct Production {
   static State evolve(const State* state, const Event& event);
   static std::vector<Reminder> reminders(const State& state);
   // Why decide() has answered invalid_show, for the seller.
-  static std::string objection(const State* state, const Command& command);
+  static Phrase objection(const State* state, const Command& command);
 };
 
 }  // namespace usher

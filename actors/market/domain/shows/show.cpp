@@ -19,16 +19,14 @@ using Stage = Show::Stage;
 
 struct Objection {
   Rejection why;
-  std::string message = {};
+  Phrase message = {};
 };
 using Outcome = tl::expected<Events, Objection>;
 
 tl::unexpected<Objection> refused(Rejection why) { return tl::unexpected{Objection{why}}; }
-tl::unexpected<Objection> invalid(std::string message) {
+tl::unexpected<Objection> invalid(Phrase message) {
   return tl::unexpected{Objection{Rejection::invalid_show, std::move(message)}};
 }
-
-std::string about(const std::string& category) { return "Category \"" + category + "\" "; }
 
 // Stores each shared category's name as its owner spells it, so that reading needs no folding.
 Categories with_exact_shares(Categories categories) {
@@ -49,51 +47,57 @@ void extend_standing(Show::State& show) {
       show.standing.push_back({i, show.places(), wanted - existing[i]});
 }
 
-std::string fault_of_category(const Show::State& show, const Show::CategoryIndex& index,
-                              const Show::Category& category) {
+Phrase fault_of_category(const Show::State& show, const Show::CategoryIndex& index,
+                         const Show::Category& category) {
   if (category.capacity > Show::places_max)
-    return "A show can have at most " + std::to_string(Show::places_max) + " places";
+    return phrase("A show can have at most {0} places", Show::places_max);
   if (const auto& grid = show.details.grid;
       grid && price_ticket(category.price, show.details.pricing()).total > grid->most)
-    return about(category.name) + "costs more than the shop allows, with its fee and tax";
+    return phrase("Category \"{0}\" costs more than the shop allows, with its fee and tax",
+                  category.name);
   if (category.shares.empty()) return {};
-  if (category.capacity) return about(category.name) + "cannot have a capacity and share another's";
+  if (category.capacity)
+    return phrase("Category \"{0}\" cannot have a capacity and share another's", category.name);
   const auto owner = index.find(category.shares);
   if (!owner || !show.categories[*owner].shares.empty())
-    return about(category.name) + "must share with a category that has places of its own";
+    return phrase("Category \"{0}\" must share with a category that has places of its own",
+                  category.name);
   return {};
 }
 
 // S3 and the limits. Empty if they hold.
-std::string fault_of(Show::State show) {
-  if (show.details.sale_opens_at >= show.sale_closes_at()) return time_faults::sale;
+Phrase fault_of(Show::State show) {
+  if (show.details.sale_opens_at >= show.sale_closes_at()) return time_faults::sale();
   if (show.details.ends_at && *show.details.ends_at <= show.details.starts_at)
-    return time_faults::end;
+    return time_faults::end();
   if (show.details.doors_at && *show.details.doors_at > show.details.starts_at)
-    return time_faults::doors;
+    return time_faults::doors();
   if (show.categories.size() > Show::categories_max)
-    return "A show can have at most " + std::to_string(Show::categories_max) + " categories";
+    return phrase("A show can have at most {0} categories", Show::categories_max);
   const Show::CategoryIndex index{show.categories};
   std::set<std::string> names;
   for (const auto& category : show.categories) {
-    if (!names.insert(folded(category.name)).second) return about(category.name) + "appears twice";
+    if (!names.insert(folded(category.name)).second)
+      return phrase("Category \"{0}\" appears twice", category.name);
     if (auto fault = fault_of_category(show, index, category); !fault.empty()) return fault;
   }
   for (const auto& group : show.plan.groups) {
     const auto found = index.find(group.category);
-    if (!found) return about(group.category) + "has seats, so the show must list it with a price";
+    if (!found)
+      return phrase("Category \"{0}\" has seats, so the show must list it with a price",
+                    group.category);
     if (show.categories[*found].capacity || !show.categories[*found].shares.empty())
-      return about(group.category) + "has seats, so it can neither have a capacity nor share one";
+      return phrase("Category \"{0}\" has seats, so it can neither have a capacity nor share one",
+                    group.category);
   }
   if (show.seat_marks().size() > marked_ranges_max)
-    return "A show can have at most " + std::to_string(marked_ranges_max) +
-           " separate runs of held or marked seats";
+    return phrase("A show can have at most {0} separate runs of held or marked seats",
+                  marked_ranges_max);
   extend_standing(show);
   if (show.places() > Show::places_max)
-    return "A show can have at most " + std::to_string(Show::places_max) + " places";
+    return phrase("A show can have at most {0} places", Show::places_max);
   if (show.standing.size() > Show::standing_ranges_max)
-    return "Capacities can be raised at most " + std::to_string(Show::standing_ranges_max) +
-           " times";
+    return phrase("Capacities can be raised at most {0} times", Show::standing_ranges_max);
   return {};
 }
 
@@ -135,12 +139,14 @@ Outcome edit_events(const Show::State& show, const Show::Edit& edit, TimeMs now)
     const Show::Category& old = show.categories[i];
     const auto found = index.find(renamed(old.name, renames));
     if (!found || !is_added[*found])
-      return invalid(about(old.name) +
-                     "cannot be removed once published. To rename it, give its formerName");
+      return invalid(phrase(
+          "Category \"{0}\" cannot be removed once published. To rename it, give its formerName",
+          old.name));
     const Show::Category& next = wanted[*found];
     if (folded(next.shares) != folded(renamed(old.shares, renames)) ||
         (old.capacity && !next.capacity))
-      return invalid(about(old.name) + "must keep its kind of places once published");
+      return invalid(
+          phrase("Category \"{0}\" must keep its kind of places once published", old.name));
     ordered.push_back(next);
     is_added[*found] = false;
   }
@@ -157,7 +163,7 @@ Outcome edit_events(const Show::State& show, const Show::Edit& edit, TimeMs now)
 
 Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
   if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
-  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
   auto events = edit_events(show, edit, now);
   return events ? checked(&show, *std::move(events)) : events;
 }
@@ -176,10 +182,11 @@ Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> g
 
 Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeMs) {  // S2
   if (!may(piece.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
-  if (show.stage != Stage::draft) return invalid("Only the seats of a draft can be changed");
+  if (show.stage != Stage::draft)
+    return invalid(phrase("Only the seats of a draft can be changed"));
   if (piece.count > Show::plan_pieces_max || piece.index >= piece.count ||
       piece.bytes.size() > Show::plan_piece_bytes_max)
-    return invalid("The seating plan is too large");
+    return invalid(phrase("The seating plan is too large"));
   const Show::PlanAdopted adopted = adoption(show.categories, piece.groups);
   Events adopting{adopted};
   if (piece.marks) adopting.emplace_back(Show::SeatsMarked{*piece.marks});
@@ -191,7 +198,7 @@ Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeM
   if (has_plan && adopted.categories == show.categories) return Events{};
   const std::size_t stored = show.upload.digest == piece.digest ? show.upload.pieces.size() : 0;
   if (piece.index < stored) return Events{};
-  if (piece.index > stored) return invalid("Another import of seats has replaced this one");
+  if (piece.index > stored) return invalid(phrase("Another import of seats has replaced this one"));
   Events events{Show::PlanPieceStored{piece.digest, piece.index, piece.bytes}};
   if (piece.index + 1 == piece.count) events.insert(events.end(), adopting.begin(), adopting.end());
   return events;
@@ -201,16 +208,19 @@ Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
   const Action action = move.stage == Stage::cancelled ? Action::cancel_show : Action::manage_show;
   if (move.by && !may(*move.by, action, show.seller)) return refused(Rejection::not_owner);
   if (move.stage == show.stage) return Events{};
-  if (show.stage == Stage::cancelled) return invalid("The show is cancelled");
-  if (move.stage == Stage::draft) return invalid("A published show cannot become a draft again");
-  if (move.stage == Stage::stopped && !show.was_published) return invalid("A draft is not on sale");
+  if (show.stage == Stage::cancelled) return invalid(phrase("The show is cancelled"));
+  if (move.stage == Stage::draft)
+    return invalid(phrase("A published show cannot become a draft again"));
+  if (move.stage == Stage::stopped && !show.was_published)
+    return invalid(phrase("A draft is not on sale"));
   Show::Moved moved{move.stage, now};
   if (show.was_published && move.stage != Stage::cancelled) moved.follows_up = move.follows_up;
   if (move.stage != Stage::published) return Events{moved};
   if (now >= show.sale_closes_at())
-    return invalid("The sale would already be closed: move the start or the end of the sale");
+    return invalid(
+        phrase("The sale would already be closed: move the start or the end of the sale"));
   if (Show::evolve(&show, moved).places() == 0)
-    return invalid("The show has no places: import seats or give a category a capacity");
+    return invalid(phrase("The show has no places: import seats or give a category a capacity"));
   return Events{moved};
 }
 
@@ -233,12 +243,12 @@ Outcome handle(const Show::State& show, const Show::TakeDown&, TimeMs now) {
 
 Outcome handle(const Show::State& show, const Show::MarkSeats& wanted, TimeMs) {
   if (!may(wanted.by, Action::hold_seats, show.seller)) return refused(Rejection::not_owner);
-  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
   auto by_seat = marks_by_seat(show.seat_marks(), show.plan.seats());
   for (const std::uint64_t seat : wanted.seats) {
     if (seat >= by_seat.size())
-      return invalid(
-          "Only seats of the plan can be held or marked. For other places, change the capacity");
+      return invalid(phrase(
+          "Only seats of the plan can be held or marked. For other places, change the capacity"));
     SeatMark& mark = by_seat[seat];
     mark = {wanted.kind.value_or(mark.kind), wanted.is_held.value_or(mark.is_held)};
   }
@@ -252,7 +262,8 @@ Outcome handle(const Show::State& show, const Show::Announce& announce, TimeMs n
   if (show.messages &&
       std::ranges::count(*show.messages, announce.message.id, &ShowMessage::id) > 0)
     return Events{};
-  if (!show.is_listed()) return invalid("A draft or a cancelled show has no holders to write to");
+  if (!show.is_listed())
+    return invalid(phrase("A draft or a cancelled show has no holders to write to"));
   if (show.messages_left(now) == 0) return refused(Rejection::too_many_messages);
   ShowMessage message = announce.message;
   message.at = now;
@@ -263,9 +274,9 @@ Outcome handle(const Show::State& show, const Show::SetPicture& wanted, TimeMs) 
   if (!may(wanted.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
   const auto& present = show.details.picture;
   if (!wanted.picture) return present ? Events{Show::PictureSet{}} : Events{};
-  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
   if (std::max(wanted.files.large.size(), wanted.files.small.size()) > PictureFiles::file_bytes_max)
-    return invalid("The picture is too large");
+    return invalid(phrase("The picture is too large"));
   if (present && present->digest == wanted.picture->digest) return Events{};
   StoredPicture picture = *wanted.picture;
   picture.version = show.version + 1;
@@ -306,13 +317,13 @@ Outcome handle(const Show::State& show, const Show::Follow& follow, TimeMs now) 
   const Outcome merged = events_for_model(show, follow.model, now);
   Show::Origin origin{show.origin->production, follow.revision,
                       merged ? follow.model : show.origin->model,
-                      merged ? "" : merged.error().message};
+                      merged ? "" : merged.error().message.english()};
   Events events = merged.value_or(Events{});
   // A date that could not follow would go on sale on the wrong terms.
   if (stage == Stage::published ? merged.has_value() : stage && show.was_published) {
     const Outcome moved = handle(after(&show, events), Show::MoveTo{{}, *stage, true}, now);
     if (moved) events.insert(events.end(), moved->begin(), moved->end());
-    if (!moved) origin.problem = moved.error().message;
+    if (!moved) origin.problem = moved.error().message.english();
   }
   events.emplace_back(Show::Followed{std::move(origin)});
   return events;
@@ -610,7 +621,7 @@ std::vector<Reminder> Show::reminders(const State& state) {
   return wanted;
 }
 
-std::string Show::objection(const State* state, const Command& command) {
+Phrase Show::objection(const State* state, const Command& command) {
   // The time matters to one rule only, which is the cause if no other is.
   for (const TimeMs now : {TimeMs{0}, state ? state->sale_closes_at() : 0})
     if (const auto outcome = show_rules::outcome_of(state, command, now); !outcome)

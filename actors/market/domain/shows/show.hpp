@@ -30,6 +30,7 @@
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -364,7 +365,7 @@ struct Show {
   static State evolve(const State* state, const Event& event);
   static std::vector<Reminder> reminders(const State& state);
   // Why decide() has answered invalid_show, for the seller.
-  static std::string objection(const State* state, const Command& command);
+  static Phrase objection(const State* state, const Command& command);
 };
 
 constexpr Show::Stage last_of(Show::Stage) { return Show::Stage::cancelled; }

@@ -1,10 +1,12 @@
-// Times of a show that are in the wrong order. A refusal carries only its text from node to node.
+// Times of a show that are in the wrong order. A response names the field at fault.
 #pragma once
+
+#include "base/phrase.hpp"
 
 namespace usher::time_faults {
 
-inline constexpr const char* end = "The show must end after it starts";
-inline constexpr const char* doors = "The doors must not open after the show starts";
-inline constexpr const char* sale = "The sale must open before it closes";
+inline Phrase end() { return phrase("The show must end after it starts"); }
+inline Phrase doors() { return phrase("The doors must not open after the show starts"); }
+inline Phrase sale() { return phrase("The sale must open before it closes"); }
 
 }  // namespace usher::time_faults

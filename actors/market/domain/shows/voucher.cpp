@@ -112,9 +112,10 @@ std::vector<bool> Voucher::Terms::covered_in(const Show::State& state) const {
   return covered;
 }
 
-std::string_view Voucher::Terms::why_not_valid(TimeMs now) const {
-  if (!is_active || now >= valid_until.value_or(now + 1)) return "This code is no longer valid";
-  return now < valid_from.value_or(now) ? "This code is not valid yet" : "";
+Phrase Voucher::Terms::why_not_valid(TimeMs now) const {
+  if (!is_active || now >= valid_until.value_or(now + 1))
+    return phrase("This code is no longer valid");
+  return now < valid_from.value_or(now) ? phrase("This code is not valid yet") : Phrase{};
 }
 
 std::size_t Voucher::State::reserved() const { return reservations.size() + omitted - repeats; }

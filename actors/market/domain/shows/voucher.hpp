@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "actors/market/domain/shows/show.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -48,7 +49,7 @@ struct Voucher {
     // For each of the show's categories, whether the voucher applies to it.
     [[nodiscard]] std::vector<bool> covered_in(const Show::State& state) const;
     // Why it cannot be used at this time, for the buyer, or empty.
-    [[nodiscard]] std::string_view why_not_valid(TimeMs now) const;
+    [[nodiscard]] Phrase why_not_valid(TimeMs now) const;
   };
   // Each attempt to place an order reserves for itself, so that a repeated request can release its
   // reservation without touching the first. The attempts of one order count as one use.

@@ -64,20 +64,21 @@ std::string with_ascii_host(std::string url) {
 
 }  // namespace
 
-std::string fault_of_webhook(std::string_view url, const WebhookOptions& options) {
+Phrase fault_of_webhook(std::string_view url, const WebhookOptions& options) {
   const std::string text{url};
   const std::unique_ptr<CURLU, FreeUrl> parsed{curl_url()};
   const bool is_right = parsed && text.size() <= url_bytes_max && !has_invisible(text) &&
                         text.find(' ') == std::string::npos &&
                         curl_url_set(parsed.get(), CURLUPART_URL, text.c_str(), 0) == CURLUE_OK;
   const bool is_secure = text.starts_with("https://");
-  if (!is_right || (!is_secure && !text.starts_with("http://"))) return "must be a URL";
-  if (!is_secure && !options.http) return "must begin with https://";
+  if (!is_right || (!is_secure && !text.starts_with("http://"))) return phrase("must be a URL");
+  if (!is_secure && !options.http) return phrase("must begin with https://");
   if (find(parsed.get(), CURLUPART_USER) || find(parsed.get(), CURLUPART_PASSWORD))
-    return "must have no user or password";
-  if (ascii_domain(host_in(text)).empty()) return "must be a URL";
+    return phrase("must have no user or password");
+  if (ascii_domain(host_in(text)).empty()) return phrase("must be a URL");
   if (!options.private_addresses && is_private(find(parsed.get(), CURLUPART_HOST).value_or("")))
-    return "must not lead to a private address, unless webhooks.private_addresses allows that";
+    return phrase(
+        "must not lead to a private address, unless webhooks.private_addresses allows that");
   return {};
 }
 

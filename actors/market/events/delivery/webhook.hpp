@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/ids.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -22,7 +23,7 @@ struct WebhookOptions {
 };
 
 // Why it can't be one; empty: it can.
-[[nodiscard]] std::string fault_of_webhook(std::string_view url, const WebhookOptions& options);
+[[nodiscard]] Phrase fault_of_webhook(std::string_view url, const WebhookOptions& options);
 
 // "t=1705111746,v1=...": of each secret, HMAC-SHA256 over the time, a dot and the body, in hex.
 [[nodiscard]] std::string signature_of(const std::vector<std::string>& secrets, std::int64_t at_s,

@@ -19,7 +19,7 @@ std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
 
 void AllocationBatch::run(Transaction::Done done) {
   if (!stock_) {
-    for (Request& request : requests_) request.answer.emplace(refused_for(Rejection::not_found));
+    for (Request& request : requests_) request.answer.emplace(rejected_as(Rejection::not_found));
     return transaction_.commit(std::move(done));
   }
   done_ = std::move(done);
@@ -205,15 +205,15 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
     const auto category = inventory.category_named(join.category);
     if (!category) return tl::unexpected(category.error());
     if (inventory.show().categories[*category].is_hidden)
-      return refused_for(Rejection::invalid_order, "A hidden category has no waiting list");
+      return rejected_as(Rejection::invalid_order, phrase("A hidden category has no waiting list"));
     wish.category = *category;
   }
   const auto* known = list.find(join.buyer);
   if (known && known->wish.category == wish.category && known->wish.quantity == wish.quantity)
     return {};
-  if (WaitingList::category_for(wish, inventory)) return refused_for(Rejection::not_sold_out);
+  if (WaitingList::category_for(wish, inventory)) return rejected_as(Rejection::not_sold_out);
   if (!list.has_room_for(join.buyer))
-    return refused_for(Rejection::sold_out, "The waiting list is full");
+    return rejected_as(Rejection::sold_out, phrase("The waiting list is full"));
   plan_leave(join.buyer);
   transaction_.include<Waiter>(join.id, /*is_new=*/true);
   list_changes_.emplace_back(join.id, Waiter::Join{wish});
@@ -236,7 +236,7 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
     if (existing->buyer == hold.buyer)
       request.answer.emplace(answer_with_order(hold.order));
     else
-      request.answer.emplace(refused_for(Rejection::already_exists));
+      request.answer.emplace(rejected_as(Rejection::already_exists));
     return;
   }
   if (hold.grant && now_ > hold.grant->place_by) {  // its use of the code may be released by now
@@ -244,7 +244,7 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
     return;
   }
   if (stock_->inventory.show().details.needs_account && !hold.is_confirmed && !hold.counter) {
-    request.answer.emplace(refused_for(Rejection::account_required));
+    request.answer.emplace(rejected_as(Rejection::account_required));
     return;
   }
   const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();
@@ -273,7 +273,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   const auto ticket = transaction_.seen<Ticket>(id);
   if (hold.guest) {
     request.answer.emplace(
-        refused_for(Rejection::account_required, "Sign in to buy a resold ticket"));
+        rejected_as(Rejection::account_required, phrase("Sign in to buy a resold ticket")));
     return;
   }
   if (auto allowed = inventory.check_resale(hold, *ticket.state, now_); !allowed) {
@@ -289,7 +289,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {
-    request.answer.emplace(refused_for(decided.error()));
+    request.answer.emplace(rejected_as(decided.error()));
     return;
   }
   stage_ticket(id, reserve);

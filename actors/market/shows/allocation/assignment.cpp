@@ -13,13 +13,13 @@ Answered<void> ClearingBatch::assign(const Allocator::Assign& wanted) {
     return {};
   if (before->buyer != wanted.from || (changes_owner && !before->guest) ||
       before->guest.value_or(OnlineGuest{}).link_at != wanted.link_at)
-    return refused_for(Rejection::not_owner);
+    return rejected_as(Rejection::not_owner);
   const bool is_paid = before->status == Order::Status::complete;
   if (changes_owner && !is_paid)
-    return refused_for(Rejection::contact_not_changeable,
-                       "Only a paid order can be added to an account");
+    return rejected_as(Rejection::contact_not_changeable,
+                       phrase("Only a paid order can be added to an account"));
   if (correction && before->contact_changes.value_or(0) >= Order::contact_changes_max)
-    return refused_for(Rejection::contact_not_changeable);
+    return rejected_as(Rejection::contact_not_changeable);
 
   std::vector<TicketId> held;
   for (const LineItem& line : before->items()) {
@@ -27,12 +27,12 @@ Answered<void> ClearingBatch::assign(const Allocator::Assign& wanted) {
     const TicketState now = ticket(line.ticket);
     if (!now->belongs_to({wanted.from}) || now->sale()->order != id) continue;
     held.push_back(line.ticket);
-    if (now->is_being_resold()) return refused_for(Rejection::resale_in_progress);
+    if (now->is_being_resold()) return rejected_as(Rejection::resale_in_progress);
     if (!correction || !now->valid_code() || now->admission || before->find_return(line.ticket))
       continue;
     const Ticket::Reissue reissue{{wanted.from}, wanted.from, correction->code};
     if (const auto decided = Ticket::decide(now.get(), reissue, now_); !decided)
-      return refused_for(decided.error());
+      return rejected_as(decided.error());
   }
   if (changes_owner) stage(id, Order::Assign{wanted.to});
   if (correction) stage(id, Order::SetContact{correction->contact});

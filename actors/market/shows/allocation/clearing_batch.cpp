@@ -35,7 +35,7 @@ void ClearingBatch::run(Transaction::Done done) {
     if (id.slot() == clearer_.slot())
       include(id);
     else
-      request.answer.emplace(refused_for(Rejection::not_found));
+      request.answer.emplace(rejected_as(Rejection::not_found));
   }
   acquire_then(&ClearingBatch::include_tickets);
 }
@@ -62,7 +62,7 @@ void ClearingBatch::include_tickets() {
     if (request.answer) continue;
     const OrderState found = order(*order_in(request.ask.command));
     if (!found || found->clearer() != clearer_) {
-      request.answer.emplace(refused_for(Rejection::not_found));
+      request.answer.emplace(rejected_as(Rejection::not_found));
       continue;
     }
     for (const LineItem& line : found->items()) {
@@ -194,11 +194,11 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
   if (request.only_relists) return relist(id, std::move(request));
   const OrderState before = order(id);
   const auto after = after_refund(*before, request, now_);
-  if (!after) return refused_for(after.error());
+  if (!after) return rejected_as(after.error());
   for (const LineItem& line : before->items())
     if (const auto why = why_not_taken_back(id, *before, *after, line.ticket, *ticket(line.ticket),
                                             request.by_holder.has_value()))
-      return refused_for(*why);
+      return rejected_as(*why);
   stage(id, request);
   return {};
 }
@@ -220,7 +220,7 @@ Answered<void> ClearingBatch::relist(const OrderId& id, Order::RequestRefund req
       ++on_sale;
   }
   if (request.tickets.size() + on_sale < std::max<std::size_t>(named.size(), 1))
-    return refused_for(Rejection::not_relistable);
+    return rejected_as(Rejection::not_relistable);
   // In this order, because the first sets the reminders that the tickets' events clear.
   stage(id, request);
   for (const TicketId& each : request.tickets)

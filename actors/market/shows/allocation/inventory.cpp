@@ -11,19 +11,20 @@
 namespace usher {
 namespace {
 
-std::string tickets_text(std::uint64_t count) {
-  return std::to_string(count) + (count == 1 ? " ticket" : " tickets");
+Phrase tickets_text(std::uint64_t count) {
+  return count == 1 ? phrase("1 ticket") : phrase("{0} tickets", count);
 }
 
 tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
-  if (left == 0) return refused_for(Rejection::sold_out, category + " is sold out");
-  return refused_for(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
+  if (left == 0) return rejected_as(Rejection::sold_out, phrase("{0} is sold out", category));
+  return rejected_as(Rejection::sold_out,
+                     phrase("{0} has only {1} left", category, tickets_text(left)));
 }
 
 Answered<void> check_order_size(std::uint64_t count) {
   if (count > 0 && count <= Order::tickets_max) return {};
-  return refused_for(Rejection::invalid_order,
-                     "An order must have 1 to " + tickets_text(Order::tickets_max));
+  return rejected_as(Rejection::invalid_order,
+                     phrase("An order must have 1 to {0} tickets", Order::tickets_max));
 }
 
 // With the picker's index. A label may not fit into its string, and a seat may be a block alone.
@@ -45,10 +46,6 @@ std::size_t bytes_of_plan(const SeatPlan& plan) {
 }
 
 }  // namespace
-
-tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
-  return tl::unexpected(Refusal{why, 0, std::move(message)});
-}
 
 Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
     : id_(id), plan_(std::move(plan)), picker_(plan_), plan_bytes_(bytes_of_plan(plan_)) {
@@ -214,21 +211,21 @@ Answered<void> Inventory::check_on_sale(TimeMs now) const {
     case Show::Status::on_sale:
       return {};
     case Show::Status::draft:
-      return refused_for(Rejection::not_found);
+      return rejected_as(Rejection::not_found);
     case Show::Status::scheduled:
-      return refused_for(
+      return rejected_as(
           Rejection::not_on_sale,
-          "The sale opens on " + readable_time(*details.sale_opens_at, details.time_zone));
+          phrase("The sale opens on {0}", time_phrase(*details.sale_opens_at, details.time_zone)));
     case Show::Status::stopped:
-      return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
+      return rejected_as(Rejection::not_on_sale, phrase("The seller has stopped the sale"));
     case Show::Status::cancelled:
-      return refused_for(Rejection::not_on_sale, "The show is cancelled");
+      return rejected_as(Rejection::not_on_sale, phrase("The show is cancelled"));
     case Show::Status::ended:
       break;
   }
-  return refused_for(
+  return rejected_as(
       Rejection::not_on_sale,
-      "The sale ended on " + readable_time(show_.sale_closes_at(), details.time_zone));
+      phrase("The sale ended on {0}", time_phrase(show_.sale_closes_at(), details.time_zone)));
 }
 
 Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) const {
@@ -238,9 +235,10 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
   const auto found = buyers_.find(buyer.text);
   const std::uint64_t has = found == buyers_.end() ? 0 : found->second.tickets;
   if (has + more <= limit) return {};
-  std::string message = "This show allows " + tickets_text(limit) + " per buyer";
-  if (has > 0) message += ", and you have " + std::to_string(has);
-  return refused_for(Rejection::buyer_limit, std::move(message));
+  const Phrase message =
+      has > 0 ? phrase("This show allows {0} per buyer, and you have {1}", tickets_text(limit), has)
+              : phrase("This show allows {0} per buyer", tickets_text(limit));
+  return rejected_as(Rejection::buyer_limit, message);
 }
 
 Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
@@ -248,30 +246,32 @@ Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t
   const auto found = buyers_.find(hold.counted_as().text);
   const Buyer buyer = found == buyers_.end() ? Buyer{} : found->second;
   if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
-    return refused_for(Rejection::too_many_reservations);
+    return rejected_as(Rejection::too_many_reservations);
   if (hold.unpaid_places_max && buyer.unpaid + count > *hold.unpaid_places_max)
-    return refused_for(Rejection::too_many_unpaid_places);
+    return rejected_as(Rejection::too_many_unpaid_places);
   return {};
 }
 
 Answered<void> Inventory::check_resale(const Allocator::Hold& hold, const Ticket::State& ticket,
                                        TimeMs now) const {
   if (show_.stage == Show::Stage::cancelled || now >= show_.trade_ends_at())
-    return refused_for(Rejection::resale_closed);
+    return rejected_as(Rejection::resale_closed);
   if (show_.stage == Show::Stage::stopped)
-    return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
-  if (ticket.hold || hold.counter) return refused_for(Rejection::ticket_reserved);
-  if (hold.grant) return refused_for(Rejection::invalid_code, "A code does not apply to a resale");
+    return rejected_as(Rejection::not_on_sale, phrase("The seller has stopped the sale"));
+  if (ticket.hold || hold.counter) return rejected_as(Rejection::ticket_reserved);
+  if (hold.grant)
+    return rejected_as(Rejection::invalid_code, phrase("A code does not apply to a resale"));
   const auto cap = ticket.resale_limit(ticket.resale->by_payout, show_.details.resale_cap_percent);
-  if (cap && ticket.listing.price > *cap) return refused_for(Rejection::ticket_withdrawn);
+  if (cap && ticket.listing.price > *cap) return rejected_as(Rejection::ticket_withdrawn);
   return check_buyer(hold, 1);
 }
 
 Answered<std::size_t> Inventory::category_named(const std::string& name) const {
   if (name.empty() && categories_.size() == 1) return std::size_t{0};
-  if (name.empty()) return refused_for(Rejection::invalid_order, "Each item must name a category");
+  if (name.empty())
+    return rejected_as(Rejection::invalid_order, phrase("Each item must name a category"));
   if (const auto found = index_.find(name)) return *found;
-  return refused_for(Rejection::invalid_order, "The show has no category \"" + name + '"');
+  return rejected_as(Rejection::invalid_order, phrase("The show has no category \"{0}\"", name));
 }
 
 Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
@@ -302,11 +302,13 @@ bool Inventory::is_held_back(std::uint64_t place) const {
 Answered<Inventory::Pick> Inventory::move_target(const TicketId& seat, std::size_t category) const {
   const auto place = place_of(id_, seat);
   if (!place || *place >= plan_.seats.size())
-    return refused_for(Rejection::seat_not_movable, seat.hex() + " is not a seat of this show");
+    return rejected_as(Rejection::seat_not_movable,
+                       phrase("{0} is not a seat of this show", seat.hex()));
   const std::size_t quota = quota_at(*place);
   const Pick pick{*place, quota_of(category) == quota ? category : quota};
   if (places_.get(*place).use == Use::free || is_held_back(*place)) return pick;
-  return refused_for(Rejection::ticket_reserved, "Not free: " + seat_text(describe(pick)));
+  return rejected_as(Rejection::ticket_reserved,
+                     phrase("Not free: {0}", seat_phrase(describe(pick))));
 }
 
 // Chosen seats come first and parties that may be split last, so that neither is in the way.
@@ -335,14 +337,14 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
     const std::string& name = show_.categories[party.front()].name;
     if (free_in(quota) < party.size()) return too_few_left(name, free_in(quota));
     if (pickable_in(quota) < party.size())
-      return refused_for(Rejection::sold_out,
-                         name + " has only " + tickets_text(pickable_in(quota)) +
-                             " left besides wheelchair and companion places, which you can choose "
-                             "on the map");
+      return rejected_as(Rejection::sold_out,
+                         phrase("{0} has only {1} left besides wheelchair and companion places, "
+                                "which you can choose on the map",
+                                name, tickets_text(pickable_in(quota))));
     const auto found = best(quota, party.size(), !key.first);
     if (found.empty())
-      return refused_for(Rejection::no_seats_together,
-                         name + " has no " + std::to_string(party.size()) + " free seats together");
+      return rejected_as(Rejection::no_seats_together,
+                         phrase("{0} has no {1} free seats together", name, party.size()));
     for (std::size_t i = 0; i < found.size(); ++i)
       occupy(picks.emplace_back(Pick{found[i], party[i]}), Use::held, taker);
   }
@@ -351,21 +353,23 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
 
 Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   const auto index = place_of(id_, *item.ticket);
-  if (!index || *index >= place_count_) return refused_for(Rejection::not_found);
+  if (!index || *index >= place_count_) return rejected_as(Rejection::not_found);
   const std::size_t quota = quota_at(*index);
   Pick pick{*index, quota};
   if (!item.category.empty()) {
     const auto category = category_named(item.category);
     if (!category) return tl::unexpected(category.error());
     if (categories_[*category].quota != quota)
-      return refused_for(Rejection::invalid_order,
-                         "Not sold as " + item.category + ": " + seat_text(describe(pick)));
+      return rejected_as(Rejection::invalid_order, phrase("Not sold as {0}: {1}", item.category,
+                                                          seat_phrase(describe(pick))));
     pick.category = *category;
   }
   if (places_.get(*index).use == Use::withheld)
-    return refused_for(Rejection::ticket_reserved, "Not for sale: " + seat_text(describe(pick)));
+    return rejected_as(Rejection::ticket_reserved,
+                       phrase("Not for sale: {0}", seat_phrase(describe(pick))));
   if (places_.get(*index).use != Use::free)
-    return refused_for(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
+    return rejected_as(Rejection::ticket_reserved,
+                       phrase("Already taken: {0}", seat_phrase(describe(pick))));
   if (free_in(quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
   return pick;
 }

@@ -8,17 +8,14 @@
 #include <unordered_map>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/market/shows/allocation/sparse_array.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
-#include "actors/runtime/answers.hpp"
 
 namespace usher {
-
-// `message` is shown to the buyer.
-[[nodiscard]] tl::unexpected<Refusal> refused_for(Rejection why, std::string message = {});
 
 class Inventory {
  public:

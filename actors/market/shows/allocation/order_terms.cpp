@@ -20,18 +20,20 @@ Answered<void> check_access(const Inventory& inventory, const Allocator::Hold& h
     if (hold.grant && covered[pick.category])
       ++count;
     else if (category.is_hidden && !hold.counter)
-      return refused_for(Rejection::invalid_order, "Some of these tickets are not on public sale");
+      return rejected_as(Rejection::invalid_order,
+                         phrase("Some of these tickets are not on public sale"));
     else if (!hold.counter && show.status(now) == Show::Status::scheduled)
-      return refused_for(Rejection::invalid_code,
-                         "The code does not open the presale for " + category.name);
+      return rejected_as(Rejection::invalid_code,
+                         phrase("The code does not open the presale for {0}", category.name));
   }
   if (!hold.grant) return {};
   if (count == 0)
-    return refused_for(Rejection::invalid_code, "The code does not apply to these tickets");
+    return rejected_as(Rejection::invalid_code, phrase("The code does not apply to these tickets"));
   const std::uint64_t most = hold.grant->terms.tickets_max.value_or(count);
   if (count <= most) return {};
-  return refused_for(Rejection::invalid_code, "The code is for at most " + std::to_string(most) +
-                                                  (most == 1 ? " ticket" : " tickets"));
+  return rejected_as(Rejection::invalid_code,
+                     most == 1 ? phrase("The code is for at most 1 ticket")
+                               : phrase("The code is for at most {0} tickets", most));
 }
 
 OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold,

@@ -11,10 +11,11 @@ namespace usher {
 Answered<void> ClearingBatch::move_seats(const Allocator::Move& wanted) {
   const OrderState before = order(wanted.order);
   if (!stock_ || !before->show || before->status != Order::Status::complete)
-    return refused_for(Rejection::seat_not_movable, "Only a paid order for a show can be moved");
+    return rejected_as(Rejection::seat_not_movable,
+                       phrase("Only a paid order for a show can be moved"));
   const Inventory& inventory = stock_->inventory;
   if (inventory.show().stage == Show::Stage::cancelled)
-    return refused_for(Rejection::seat_not_movable, "The show is cancelled");
+    return rejected_as(Rejection::seat_not_movable, phrase("The show is cancelled"));
   const auto& seats = before->show->seats;
   const auto line_of = [&](const TicketId& id) {
     return std::ranges::find(seats, id, &OrderedSeat::ticket);
@@ -30,12 +31,12 @@ Answered<void> ClearingBatch::move_seats(const Allocator::Move& wanted) {
   std::set<TicketId> named;
   for (const WantedMove& each : wanted.moves) {
     const auto line = line_of(each.from);
-    if (line == seats.end()) return refused_for(Rejection::ticket_not_in_order);
+    if (line == seats.end()) return rejected_as(Rejection::ticket_not_in_order);
     const TicketState old = ticket(each.from);
     if (const auto why = why_not_moved(wanted.order, *order(wanted.order), each.from, *old);
         !why.empty())
-      return refused_for(Rejection::seat_not_movable,
-                         "The ticket for " + seat_text(*line) + ' ' + std::string{why});
+      return rejected_as(Rejection::seat_not_movable,
+                         phrase("The ticket for {0} {1}", seat_phrase(*line), why));
     const auto pick = inventory.move_target(each.to, old->seat.category);
     if (!pick) return tl::unexpected{pick.error()};
     OrderedSeat seat = inventory.describe(*pick);
@@ -43,8 +44,8 @@ Answered<void> ClearingBatch::move_seats(const Allocator::Move& wanted) {
     // An order names each ticket once, also after it was refunded.
     if (line_of(each.to) != seats.end() || (target && !target->is_unsold()) ||
         !named.insert(each.from).second || !named.insert(each.to).second)
-      return refused_for(Rejection::seat_not_movable,
-                         "This order cannot move to " + seat_text(seat));
+      return rejected_as(Rejection::seat_not_movable,
+                         phrase("This order cannot move to {0}", seat_phrase(seat)));
     seat.price = line->price;
     seat.parts = line->parts;
     moves.push_back({each.from, std::move(seat), old->sale()->holder.value_or(before->buyer)});

@@ -23,7 +23,8 @@ void Hosted<Production>::perform(const Outbox& outbox, const ProductionId& id,
 
 void Hosted<Production>::explain(Refusal& refusal, const Production::State* state,
                                  const Production::Command& command) {
-  if (is(refusal, Rejection::invalid_show)) refusal.detail = Production::objection(state, command);
+  if (is(refusal, Rejection::invalid_show))
+    set_message(refusal, Production::objection(state, command));
 }
 
 template struct Compiled<Production>;

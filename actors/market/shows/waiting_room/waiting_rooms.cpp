@@ -71,11 +71,12 @@ Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Act
 Task<bool> WaitingRooms::require_admission(Invocation call, ShowId id, std::string token) const {
   const auto visited = co_await enter(call, id, WaitingRoom::Action::check, std::move(token));
   if (!visited.room || visited.room->place.may_order()) co_return visited.room != nullptr;
-  std::string message = "This show has a waiting room. Join its queue and wait for your turn";
+  Phrase message = phrase("This show has a waiting room. Join its queue and wait for your turn");
   const Show::Details& details = visited.show->details;
   if (call.market.now() < details.sale_opens_at.value_or(0))
-    message += ". The sale opens on " + readable_time(*details.sale_opens_at, details.time_zone);
-  co_return rejected_as(Rejection::waiting_room, std::move(message));
+    message = phrase("{0}. The sale opens on {1}", message,
+                     time_phrase(*details.sale_opens_at, details.time_zone));
+  co_return rejected_as(Rejection::waiting_room, message);
 }
 
 // If this is lost, the slot is freed when the user stops polling.

@@ -1,0 +1,44 @@
+#include "http/routes/inputs.hpp"
+
+#include "http/requests/subscriptions.hpp"
+
+namespace usher::http {
+namespace guards {
+namespace {
+
+std::optional<Response> unless_operator(Context& context, const Request& request) {
+  if (is_operator(context.options.auth, request)) return std::nullopt;
+  return not_authorized();
+}
+
+template <RateLimiter Context::*Limiter>
+std::optional<Response> past_limit(Context& context, const Request& request) {
+  const auto wait_s = (context.*Limiter).refuse(request.client, context.market.now());
+  if (!wait_s) return std::nullopt;
+  return too_many_requests(*wait_s);
+}
+
+}  // namespace
+}  // namespace guards
+
+const Guard operator_only{guards::unless_operator};
+const Guard sign_in_limit{guards::past_limit<&Context::sign_ins>};
+const Guard sign_up_limit{guards::past_limit<&Context::sign_ups>};
+
+ParsedBody json_body(const Context& context, const Request& request) {
+  return read_json(request, context.options.body);
+}
+
+ParsedBody form_body(const Context& context, const Request& request) {
+  BodyRules rules = context.options.body;
+  rules.reads_any_type = true;
+  return read_json(request, rules);
+}
+
+ParsedBody strict_body(const Context&, const Request& request) { return read_json(request, {}); }
+
+ParsedBody object_body(const Context& context, const Request& request) {
+  return form_body(context, request).and_then(as_object);
+}
+
+}  // namespace usher::http

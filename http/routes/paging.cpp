@@ -1,0 +1,31 @@
+#include "http/routes/paging.hpp"
+
+#include "http/routes/partial_lists.hpp"
+
+namespace usher::http {
+namespace {
+
+Paged::Result read_paging(const Paged& list, const Request& request, std::string_view path,
+                          ListScope scope, PageLimits limits) {
+  if (list.has_large_rows) limits.unpaged_rows_max = limits.rows_max;
+  auto wanted = read_page(request, limits, scope);
+  if (!wanted) return tl::unexpected{std::move(wanted.error())};
+  wanted->may_be_partial = list.may_be_partial && prefers_partial(request);
+  return Paging{std::string{path}, std::move(scope), limits, *std::move(wanted)};
+}
+
+}  // namespace
+
+Paged::Result Paged::operator()(const Context& context, const Request& request) const {
+  const std::string list{cursor_scope.empty() ? request.pattern : cursor_scope};
+  return read_paging(*this, request, request.pattern, {list, context.history()},
+                     context.options.pages);
+}
+
+Paged::Result Paged::at(std::string_view path, const Context& context, const Request& request,
+                        std::string_view owner) const {
+  return read_paging(*this, request, path, scope_of(context.history(), request, path, owner),
+                     context.options.pages);
+}
+
+}  // namespace usher::http

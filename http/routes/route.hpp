@@ -1,0 +1,101 @@
+// The declaration of a route: its handler, and what is read from the request before that runs.
+//
+//   Reply get_order(Context&, const Request&, const Session& session, const OrderId& id);
+//   routes.on("GET", "/api/orders/:id", {get_order, user_or_guest, path_id<OrderId>});
+//
+// An input is a function of the context and the request that gives a task or a tl::expected. The
+// inputs are read in their order, so the first one that fails decides the response. Their values
+// become the handler's arguments. inputs.hpp, sessions.hpp and paging.hpp have the common ones.
+#pragma once
+
+#include <concepts>
+#include <functional>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "http/routes/reply.hpp"
+
+namespace usher::http {
+
+struct Context;
+
+// A check that comes before the inputs and gives the handler no argument.
+struct Guard {
+  std::optional<Response> (*refusal)(Context&, const Request&) = nullptr;
+};
+
+namespace route_detail {
+
+// An input may also take the value of the first one, as a list takes its owner.
+template <class Input, class First>
+auto read_after(const First& first, const Input& input, Context& context, const Request& request) {
+  if constexpr (std::invocable<const Input&, Context&, const Request&, const First&>)
+    return input(context, request, first);
+  else
+    return input(context, request);
+}
+
+// The cases are written out, because GCC miscompiles several awaits in one initializer.
+template <class Handle, class... Inputs>
+Reply run(Handle& handle, const std::tuple<Inputs...>& inputs, Context& context,
+          const Request& request) {
+  static_assert(sizeof...(Inputs) <= 3, "combine some inputs into one");
+  auto first = co_await std::get<0>(inputs)(context, request);
+  if constexpr (sizeof...(Inputs) == 1) {
+    co_return co_await handle(context, request, first);
+  } else {
+    auto second = co_await read_after(first, std::get<1>(inputs), context, request);
+    if constexpr (sizeof...(Inputs) == 2) {
+      co_return co_await handle(context, request, first, second);
+    } else {
+      auto third = co_await read_after(first, std::get<2>(inputs), context, request);
+      co_return co_await handle(context, request, first, second, third);
+    }
+  }
+}
+
+template <class Input>
+bool allows_partial(const Input& input) {
+  if constexpr (requires { input.may_be_partial; })
+    return input.may_be_partial;
+  else
+    return false;
+}
+
+}  // namespace route_detail
+
+class Route {
+ public:
+  using Run = std::function<Reply(Context&, const Request&)>;
+
+  Route() = default;
+
+  template <class Handle, class... Inputs>
+  Route(Handle handle, Inputs... inputs)
+      : Route(std::move(handle), Guard{}, std::move(inputs)...) {}
+
+  template <class Handle, class... Inputs>
+  Route(Handle handle, Guard guard, Inputs... inputs)
+      : guard_(guard), may_be_partial_((route_detail::allows_partial(inputs) || ...)) {
+    if constexpr (sizeof...(Inputs) == 0)
+      run_ = std::move(handle);
+    else
+      run_ = [handler = std::move(handle), all = std::tuple{std::move(inputs)...}](
+                 Context& context, const Request& request) mutable {
+        return route_detail::run(handler, all, context, request);
+      };
+  }
+
+  explicit operator bool() const { return static_cast<bool>(run_); }
+
+  // The route, the context and the request must outlive the reply.
+  Reply operator()(Context& context, const Request& request) const;
+
+ private:
+  Guard guard_;
+  bool may_be_partial_ = false;
+  Run run_;
+};
+
+}  // namespace usher::http
