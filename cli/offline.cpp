@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/cluster/membership/small_file.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/wiring/other_shards.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
@@ -131,28 +132,51 @@ tl::expected<void, std::string> make_in_shards(const Journal& from, ShardNumber 
   return {};
 }
 
+// Payouts rely on the stored totals, so these must agree with the events.
+std::vector<Finding> check_stored_totals(const std::filesystem::path& data) {
+  if (std::error_code ignored; !std::filesystem::exists(totals_folder(data), ignored)) return {};
+  const auto store = open_to_look<TicketShop>(data);
+  if (!store) return {{{}, {}, "the stored totals can't be checked"}};
+  const auto journal = open_journal_of<TicketShop>(*store);
+  if (!journal) return {{{}, {}, journal.error()}};
+  if (!*journal) return {};
+  RunningTotals totals{**journal, /*counts_tests=*/true, totals_folder(data)};
+  std::vector<Finding> findings;
+  for (const ShardNumber shard : (*journal)->held_shards())
+    if (totals.has_wrong_checkpoint(shard))
+      findings.push_back({shard, {}, "P6: the stored totals or names differ from the replay"});
+  return findings;
+}
+
 }  // namespace
 
 int verify(const std::filesystem::path& data, const std::filesystem::path& against, bool json) {
-  bool has_orphans = false;
+  bool is_clean = true;
   const auto text = [&](VerifyReport report, const Replay::Tally& counts) {
+    if (report.is_clean()) report.findings = check_stored_totals(data);
     std::size_t unknown_buyers = 0;
     for (const auto& orphan : counts.orphans.found(report.shard_count, report.held)) {
       ++unknown_buyers;
       if (!orphan.is_recent) continue;
-      has_orphans = true;
       report.findings.push_back({{},
                                  {},
                                  "order " + orphan.order.hex() + " is paid, but the account " +
                                      orphan.buyer.text + " of its buyer is missing"});
     }
+    is_clean = report.is_clean();
     return json ? as_json(report, counts, unknown_buyers) : as_text(report, counts, unknown_buyers);
   };
   const int status = verify_directory<TicketShop>(data, against, text);
-  return has_orphans ? 1 : status;
+  return is_clean ? status : 1;
 }
 
-int rebuild(const std::filesystem::path& data) { return rebuild_directory<TicketShop>(data); }
+int rebuild(const std::filesystem::path& data) {
+  if (const int status = rebuild_directory<TicketShop>(data); status != 0) return status;
+  std::error_code failed;
+  std::filesystem::remove_all(totals_folder(data), failed);
+  return failed ? fail("can't delete " + totals_folder(data).string() + ": " + failed.message())
+                : 0;
+}
 
 int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
                       const std::filesystem::path& to) {

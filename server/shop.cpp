@@ -117,7 +117,8 @@ NodeParts Shop::node_parts() {
                        config.payments.declines_per_address_max, config.payments.decline_window_ms},
           .waiting_rooms = {parts_.key, room_rules_of(config, parts_.gateway.rates())},
           .data_keys = parts_.secrets.data_keys,
-          .mail = {config.mail.per_address_max, config.mail.per_minute_max}};
+          .mail = {config.mail.per_address_max, config.mail.per_minute_max},
+          .totals_folder = totals_folder(parts_.data)};
 }
 
 void Shop::take_committed(const std::vector<FeedRecord>& records) {
@@ -183,8 +184,7 @@ std::vector<http::Figure> Shop::figures() const {
   add_placement_figures(all, node_.runtime(), worries, led_sales_);
   bookkeeper_.add_figures(all);
   invoice_clerk_.add_figures(all);
-  all.push_back({"usher_ledger_totals_bytes", "Estimated memory of this node's running totals",
-                 static_cast<double>(node_.gauges().totals->bytes())});
+  totals_keeper_.add_figures(all);
   const KeyRing::Counts keys = context_->market.admission.keys().counts();
   all.push_back({"usher_signing_keys_unencrypted",
                  "Signing keys in use that are stored without encryption",
@@ -239,6 +239,7 @@ tl::expected<void, std::string> Shop::start() {
   if (!load_takedowns(parts_.journal))
     log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);  // everything that it may call is there
+  totals_keeper_.start();
   start_archiver();
   auto started = front_->start();
   if (started) customers_.start_mail(parts_.key, address());
@@ -326,6 +327,7 @@ bool Shop::stop() {
   finished = webhooks_.stop(parts_.signals.left_ms()) && finished;
   if (cluster_) cluster_->close();
   backups_.join();
+  totals_keeper_.stop(parts_.signals.left_ms() / 2);  // the store needs time to close, too
   return finished;
 }
 

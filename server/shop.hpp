@@ -29,6 +29,7 @@
 #include "server/record_relay.hpp"
 #include "server/sales.hpp"
 #include "server/subscriptions_seen.hpp"
+#include "server/totals_keeper.hpp"
 #include "service/cluster.hpp"
 #include "service/cluster/feed_names.hpp"
 #include "service/process/signals.hpp"
@@ -102,6 +103,7 @@ class Shop {
   Node node_;                         // calls the above once it has started
   Webhooks webhooks_;
   LiveBackups backups_;
+  TotalsKeeper totals_keeper_{*node_.gauges().totals, parts_.config};
   Reconciler reconciler_;
   Bookkeeper bookkeeper_{node_.market(), parts_.config};
   InvoiceClerk invoice_clerk_;

@@ -12,6 +12,7 @@ namespace usher {
 struct AccountKey;
 class RunningTotals;
 class StockCache;
+struct UsesToCheck;
 
 // The defaults are the settings' (config/config.hpp), which a test compares.
 struct MarketOptions : RuntimeOptions {
@@ -62,10 +63,10 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> inventory_bytes{0};
   StockCache* stocks = nullptr;     // for the allocators; set before the node starts
   RunningTotals* totals = nullptr;  // likewise
-  std::function<void(const AccountKey&)> check_closing;             // likewise, for accounts
-  std::function<void(const OrderId&, const UserId&)> check_holder;  // for orders
-  std::function<void(const ProductionId&)> update_dates;            // for productions
-  std::function<void(const VoucherId&)> check_uses;                 // and for vouchers
+  std::function<void(const AccountKey&)> check_closing;                  // likewise, for accounts
+  std::function<void(const OrderId&, const UserId&)> check_holder;       // for orders
+  std::function<void(const ProductionId&)> update_dates;                 // for productions
+  std::function<void(const VoucherId&, const UsesToCheck&)> check_uses;  // and for vouchers
 };
 
 }  // namespace usher

@@ -72,7 +72,7 @@ class NodeIds final : public IdSource, public RequestKeys {
 struct Node::Impl {
   Impl(caf::actor_system& system, NodeParts parts)
       : options(parts.options),
-        totals(parts.journal, parts.gateway.mode() != PaymentMode::live),
+        totals(parts.journal, parts.gateway.mode() != PaymentMode::live, parts.totals_folder),
         pacer(parts.gateway.rates(), static_cast<std::uint8_t>(parts.cluster.self),
               [this](const std::string& call) {
                 if (all_nodes_read_payment_terms()) tell_others(call);
@@ -175,8 +175,8 @@ struct Node::Impl {
   void resume_dates(const ProductionId& production) {
     update_dates(background_call(), production).start([](const auto&) {});
   }
-  void settle_uses(const VoucherId& voucher) {
-    check_uses(background_call(), voucher).start([](const auto&) {});
+  void settle_uses(const VoucherId& voucher, const UsesToCheck& uses) {
+    check_uses(background_call(), voucher, uses).start([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
@@ -52,6 +53,7 @@ struct NodeParts {
   WaitingRoomOptions waiting_rooms = {};
   std::vector<std::string> data_keys = {};  // see KeyRing
   MailAllowances mail = {};
+  std::filesystem::path totals_folder = {};  // see RunningTotals
 };
 
 class Node {

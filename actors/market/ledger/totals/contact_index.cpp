@@ -33,27 +33,24 @@ bool has_all_parts(const std::string& text, const std::string& wanted) {
   return true;
 }
 
-std::string prefix_of(const UserId& seller) {
-  return std::to_string(seller.text.size()) + ' ' + seller.text;
-}
-
 }  // namespace
 }  // namespace contact_words
 
 void ContactIndex::set(const OrderId& order, const UserId& seller, const Contact& contact) {
   erase(order);
-  Known known{contact_words::prefix_of(seller), folded(contact.name + ' ' + contact.email)};
+  Known known{seller, folded(contact.name + ' ' + contact.email)};
   const auto words = contact_words::words_of(known.text);
-  for (const std::string& word : words) words_.emplace(known.prefix + word, order);
-  prefixes_.insert(known.prefix);
+  for (const std::string& word : words) words_[seller].emplace(word, order);
   if (!words.empty()) orders_.emplace(order, std::move(known));
 }
 
 void ContactIndex::erase(const OrderId& order) {
   const auto known = orders_.extract(order);
   if (!known) return;
+  Words& words = words_[known.mapped().seller];
   for (const std::string& word : contact_words::words_of(known.mapped().text))
-    words_.erase({known.mapped().prefix + word, order});
+    words.erase({word, order});
+  if (words.empty()) words_.erase(known.mapped().seller);
 }
 
 std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
@@ -64,10 +61,9 @@ std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
       std::ranges::max(words, {}, [](const std::string& word) { return word.size(); });
   std::set<OrderId> found;
   std::size_t examined = 0;
-  const auto look_under = [&](const std::string& prefix) {
-    const auto first = words_.lower_bound({prefix + longest, OrderId{}});
-    auto each =
-        words_.lower_bound({prefix + longest + '\xff', OrderId{}});  // no text has this byte
+  const auto look_in = [&](const Words& known) {
+    const auto first = known.lower_bound({longest, OrderId{}});
+    auto each = known.lower_bound({longest + '\xff', OrderId{}});  // no text has this byte
     while (each != first && found.size() < search.found_max && examined++ < examined_max) {
       const OrderId& order = (--each)->second;
       if (order.slot() == search.slot.value_or(order.slot()) &&
@@ -76,15 +72,17 @@ std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
     }
   };
   if (search.seller.text.empty())
-    std::ranges::for_each(prefixes_, look_under);
-  else
-    look_under(contact_words::prefix_of(search.seller));
+    for (const auto& [seller, known] : words_) look_in(known);
+  else if (const auto own = words_.find(search.seller); own != words_.end())
+    look_in(own->second);
   return found;
 }
 
 std::size_t ContactIndex::bytes() const {
-  constexpr std::size_t order_bytes = 256, word_bytes = 144;
-  return orders_.size() * order_bytes + words_.size() * word_bytes;
+  constexpr std::size_t order_bytes = 256, word_bytes = 96;
+  std::size_t sum = orders_.size() * order_bytes;
+  for (const auto& [seller, words] : words_) sum += words.size() * word_bytes;
+  return sum;
 }
 
 }  // namespace usher

@@ -1,5 +1,5 @@
 // Finds a seller's orders in one shard by the name or address of their contact. It is in memory and
-// follows the log with the totals, because no stored key may contain personal data. Pure.
+// follows the log with the totals, because no key in the database may contain personal data. Pure.
 #pragma once
 
 #include <cstddef>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/market/domain/sales/contact.hpp"
+#include "actors/runtime/codec/forms.hpp"
 
 namespace usher {
 
@@ -32,15 +33,19 @@ class ContactIndex {
   [[nodiscard]] std::set<OrderId> find(const ContactSearch& search) const;
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 
+  bool operator==(const ContactIndex&) const = default;
+  friend auto fields(As<ContactIndex> auto& x) { return std::tie(x.orders_, x.words_); }
+
  private:
   struct Known {
-    std::string prefix;  // of its keys, for the seller
-    std::string text;    // folded
+    UserId seller;
+    std::string text;  // folded
+    bool operator==(const Known&) const = default;
   };
+  using Words = std::set<std::pair<std::string, OrderId>>;
 
-  std::set<std::string> prefixes_;
   std::map<OrderId, Known> orders_;
-  std::set<std::pair<std::string, OrderId>> words_;
+  std::map<UserId, Words> words_;  // by seller
 };
 
 }  // namespace usher

@@ -5,12 +5,12 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "actors/market/ledger/totals/month_totals.hpp"
 #include "actors/market/ledger/totals/show_sales.hpp"
+#include "actors/runtime/codec/forms.hpp"
 
 namespace usher {
 
@@ -28,11 +28,17 @@ class ShardTotals {
   [[nodiscard]] ShowSales sales_of(const ShowId& show, bool counts_tests) const;
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 
+  bool operator==(const ShardTotals&) const = default;
+  friend auto fields(As<ShardTotals> auto& x) {
+    return std::tie(x.payees_, x.shop_, x.shows_, x.payee_months_);
+  }
+
  private:
   struct Month {
     std::int64_t count = 0;
     Balances sales;
     Balances other;
+    bool operator==(const Month&) const = default;
   };
   using Months = std::map<std::pair<std::int64_t, PaymentMode>, Month>;
 
@@ -48,15 +54,20 @@ class ShardTotals {
     DurationMs bucket_ms = 1'000;
     std::map<TimeMs, Bucket> buckets;
     void add(TimeMs at, const Bucket& more);
+    // The buckets do not count, because their width can depend on the order of the entries.
+    bool operator==(const Takings& other) const {
+      return orders == other.orders && money == other.money;
+    }
   };
   struct ShowTotals {
     std::int64_t admitted = 0;
     std::array<Takings, 2> takings;  // of live money, and of test money
+    bool operator==(const ShowTotals&) const = default;
   };
 
   std::map<std::string, Months> payees_;
   Months shop_;
-  std::unordered_map<ShowId, ShowTotals> shows_;
+  std::map<ShowId, ShowTotals> shows_;
   std::size_t payee_months_ = 0;
 };
 
