@@ -39,6 +39,10 @@ class Shop:
         with ThreadPoolExecutor(CONNECTIONS) as pool:
             return [answer for part in pool.map(run, range(CONNECTIONS)) for answer in part]
 
+    def sign_up(self) -> None:
+        account = {"email": "ada@example.com", "password": "a password"}
+        self.send([("POST", "users/signup", account)])
+
     def cpu_us(self) -> float:
         threads = Path(f"/proc/{self.pid}/task").glob("*/schedstat")
         return sum(int(each.read_text().split()[0]) for each in threads) / 1e3
@@ -50,21 +54,27 @@ class Shop:
 
 
 @contextlib.contextmanager
+def run_node(usher: Path, folder: str, *settings: str) -> Iterator[Shop]:
+    """Runs a node with these KEY=VALUE settings on the data in the folder."""
+    command = [str(usher.resolve()), "serve", "--data", "data", "--web", "",
+               "--listen", "127.0.0.1:0", *(f"--set={each}" for each in settings)]
+    with (Path(folder, "log").open("w") as log,
+          subprocess.Popen(command, cwd=folder, stdout=log, stderr=log) as node):
+        try:
+            while not (port := re.search(r"serves \S+:(\d+)\s", Path(log.name).read_text())):
+                if node.poll() is not None:
+                    raise SystemExit(Path(log.name).read_text())
+                time.sleep(0.1)
+            yield Shop(node.pid, int(port[1]))
+        finally:
+            node.terminate()
+
+
+@contextlib.contextmanager
 def open_shop(usher: Path, *settings: str) -> Iterator[Shop]:
     """Starts a node with these KEY=VALUE settings, and signs a user in."""
-    with tempfile.TemporaryDirectory() as folder, Path(folder, "log").open("w") as log:
-        command = [str(usher.resolve()), "serve", "--data", "data", "--web", "",
-                   "--listen", "127.0.0.1:0", *(f"--set={each}" for each in settings)]
-        with subprocess.Popen(command, cwd=folder, stdout=log, stderr=log) as node:
-            try:
-                while not (port := re.search(r"serves \S+:(\d+)\s", Path(log.name).read_text())):
-                    if node.poll() is not None:
-                        raise SystemExit(Path(log.name).read_text())
-                    time.sleep(0.1)
-                shop = Shop(node.pid, int(port[1]))
-                account = {"email": "ada@example.com", "password": "a password"}
-                shop.send([("POST", "users/signup", account)])
-                yield shop
-            finally:
-                node.terminate()
-        run_once([command[0], "verify", str(Path(folder, "data"))])
+    with tempfile.TemporaryDirectory() as folder:
+        with run_node(usher, folder, *settings) as shop:
+            shop.sign_up()
+            yield shop
+        run_once([str(usher.resolve()), "verify", str(Path(folder, "data"))])
