@@ -9,7 +9,7 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
@@ -86,7 +86,7 @@ bool bears(const Request& request, TokenKind kind) {
 RouteTask<Session> guest_session(Context& context, const Request& request) {
   const auto link =
       co_await read_guest_token(context.call_by({}), std::string{bearer_token(request).value()});
-  const auto order = co_await context.market.orders.get(link.id, context.deadline());
+  const auto order = co_await current_order(context.call_by({}), link.id);
   const Order::State& state = *order.state;
   // An order that a restore has lost does not know its link, and has no tickets to protect.
   if (!state.is_lost && (!state.guest || state.guest->link_at != link.epoch))

@@ -50,7 +50,7 @@ Answered<void> FoundCode::check(TimeMs now) const {
 }
 
 Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
-  const auto seen = co_await call.market.shows.get_recent(show, call.deadline());
+  const auto seen = co_await call.market.shows.get_cached(show);
   if (!seen.state->was_published || seen.state->is_taken_down)
     co_return rejected_as(Rejection::not_found);
   const VoucherId id = voucher_named(seen.state->seller, text);

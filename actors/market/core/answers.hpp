@@ -56,4 +56,9 @@ inline void set_message(Refusal& refusal, const Phrase& message) {
   return why && *why == rejection;
 }
 
+[[nodiscard]] inline bool is(const Refusal& refusal, Failure failure) {
+  const auto* why = std::get_if<Failure>(&refusal.why);
+  return why && *why == failure;
+}
+
 }  // namespace usher

@@ -33,24 +33,7 @@ namespace usher {
 class Door;
 struct Runtime;
 
-// The numbers of leader calls, which are part of the peer protocol.
-enum class CallNumber : std::uint8_t {
-  place_order = 1,
-  pay = 2,
-  read_order = 3,
-  read_order_tickets = 4,
-  read_show = 5,
-  count_hold = 6,
-  use_mail_budget = 7,
-  use_mail_rate = 8,
-};
-
 enum class CallKind : std::uint8_t { reads, writes, writes_and_waits };
-
-[[nodiscard]] inline bool is(const Refusal& refusal, Failure failure) {
-  const auto* why = std::get_if<Failure>(&refusal.why);
-  return why && *why == failure;
-}
 
 // An aggregate travels in its stored format.
 template <class A>

@@ -293,6 +293,8 @@ struct QueryNumber {
     ticket_pdf = 68,
     missed_edits = 69,
     missed_takedowns = 70,
+    waiters = 71,
+    unpaid_orders = 72,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,
@@ -300,6 +302,18 @@ struct QueryNumber {
     after_marks = 0x1101,
     next_in_streams = 0x1102,
   };
+};
+
+// The numbers of leader calls, which are part of the peer protocol.
+enum class CallNumber : std::uint8_t {
+  place_order = 1,
+  pay = 2,
+  read_order = 3,
+  read_order_tickets = 4,
+  read_show = 5,
+  count_hold = 6,
+  use_mail_budget = 7,
+  use_mail_rate = 8,
 };
 
 }  // namespace usher

@@ -13,7 +13,7 @@ namespace stored_hold_query {
 namespace {
 
 struct Waiters {
-  static constexpr QueryId id = 80;
+  static constexpr QueryId id = QueryNumber::waiters;
   static constexpr std::size_t page_rows = 5'000;
   using Item = AggregateRow<Waiter>;
   PageRequest page;
@@ -27,7 +27,7 @@ struct Waiters {
 
 // Goes back through one shard's journal.
 struct UnpaidOrders {
-  static constexpr QueryId id = 81;
+  static constexpr QueryId id = QueryNumber::unpaid_orders;
   static constexpr Offset page_records = 10'000;
   static constexpr Offset records_at_once = 100;  // a record can be as large as a picture
   struct Item {

@@ -1,5 +1,5 @@
 // The parts of a buyer's use cases that run on the leader of the order's slot. They check no
-// permission and no limit across shows, so routes use checkout.hpp and order_access.hpp.
+// permission and no limit across shows, which checkout.hpp and order_access.hpp add.
 #pragma once
 
 #include <optional>

@@ -49,20 +49,18 @@ Reply post_payment(Context& context, const Request& request, const JsonValue& bo
   const auto once = scoped_to(payment.order.slot(), key,
                               once_of(key, request, session.user.text, "POST /api/payments",
                                       {payment.order.hex(), payment.token}, context.deadline()));
-  // What an earlier request under the key has claimed, or a new one.
-  const auto claim =
-      co_await usher::claim(market, once, market.ids.new_payment_id(payment.order.slot()).bytes());
-  const PaymentId id{claim.id};
-
-  PaymentAttempt charge{
-      payment.order, id, payment.token, client_key(request.client), context.options.payment_wait_ms,
-      terms};
+  PaymentAttempt charge{payment.order,
+                        market.ids.new_payment_id(payment.order.slot()),
+                        payment.token,
+                        client_key(request.client),
+                        context.options.payment_wait_ms,
+                        terms};
   end_turn(request);
-  const auto order = co_await pay_order(context.call_by(session.user), std::move(charge));
+  const auto paid = co_await pay_once(context.call_by(session.user), std::move(charge), once.key);
   // The sandbox sends no webhooks.
   if (const auto* sandbox = sandbox_of(context); sandbox && sandbox->causes_dispute(payment.token))
-    co_await attempt(sync_payment(context, {payment.order, id}, SyncTopic::disputes));
-  co_return payment_response(*order.state, id);
+    co_await attempt(sync_payment(context, {payment.order, paid.payment}, SyncTopic::disputes));
+  co_return payment_response(*paid.order.state, paid.payment);
 }
 
 // GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503

@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/shows/show_control.hpp"
 #include "http/front/accept.hpp"
@@ -151,13 +152,11 @@ Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request&,
 
 Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,
                                   Updates::Value previous) {
-  const TimeMs deadline = call.deadline();
-  const auto show = co_await call.market.shows.get(id, deadline);
-  if (!show.state->was_published || show.state->is_taken_down)
-    co_return rejected_as(Rejection::not_found);
-  const auto counts =
-      co_await call.market.allocation.allocate(id, Allocator::ReadAvailability{true}, deadline);
-  const ShowView view{id, *show.state, &counts.state->availability, currency, call.market.now()};
+  const auto found = co_await show_on_sale(call, id, /*with_seats=*/true);
+  const Show::State& show = *found.show.state;
+  if (!show.was_published || show.is_taken_down) co_return rejected_as(Rejection::not_found);
+  if (!found.availability) co_return failed_with(Failure::unavailable);
+  const ShowView view{id, show, &*found.availability, currency, call.market.now()};
   co_return std::make_shared<const AvailabilityUpdates>(view, previous.get());
 }
 

@@ -5,6 +5,7 @@
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/inputs.hpp"
@@ -28,6 +29,32 @@ RouteTask<FoundShow> any_show(Context& context, const Request& request) {
 
 Task<std::string> plan_bytes(Invocation call, ShowId id, Show::StoredPlan plan) {
   return call.market.shows.plan_bytes(id, std::move(plan));
+}
+
+Reply render(Context& context, const Request& request, FoundShow show,
+             const Availability* availability, int status, const Voucher::State* code) {
+  ShowView view = show.view(context, availability);
+  view.code = code;
+  const bool hides = show.state->has_hidden_categories();
+  if (hides) {
+    const auto is_member = co_await attempt(sees_drafts_of(context, request, show.state->seller));
+    // A form that lacked the hidden categories would remove them from a draft.
+    if (!is_member && !show.state->was_published) co_return is_member.error();
+    view.is_for_member = is_member.value_or(false);
+  }
+  auto response = json_response(status, json_of([&](JsonWriter& json) { write_show(json, view); }));
+  if (hides && request.method == "GET") response.header("Cache-Control", "private, no-cache");
+  // Sales change the body but not the version. If-Match on an edit compares only the version.
+  response.header(
+      "ETag", '"' + std::to_string(show.state->version - 1) + '.' + hex_hash(response.body) + '"');
+  co_return response;
+}
+
+RouteTask<FoundShow> if_visible(Context& context, const Request& request, FoundShow show) {
+  if (is_public(*show.state)) co_return show;
+  const bool sees = co_await sees_drafts_of(context, request, show.state->seller);
+  if (!sees) co_return tl::unexpected{not_found()};
+  co_return show;
 }
 
 }  // namespace
@@ -58,10 +85,7 @@ RouteTask<> refuse_unless_allowed(Context& context, Principal caller, Action act
 
 RouteTask<FoundShow> visible_show(Context& context, const Request& request) {
   auto show = co_await show_access::any_show(context, request);
-  if (show_access::is_public(*show.state)) co_return show;
-  const bool sees = co_await sees_drafts_of(context, request, show.state->seller);
-  if (!sees) co_return tl::unexpected{not_found()};
-  co_return show;
+  co_return co_await show_access::if_visible(context, request, std::move(show));
 }
 
 RouteTask<FoundShow> own_show(Context& context, const Request& request, Action action) {
@@ -141,25 +165,18 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
   const auto counts =
       co_await attempt(read_allocation(context, show, Allocator::ReadAvailability{}));
   if (!counts && request.method == "GET") co_return problem(counts.error());
-  ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
-  view.code = code;
-  const bool hides = show.state->has_hidden_categories();
-  if (hides) {
-    const auto is_member = co_await attempt(sees_drafts_of(context, request, show.state->seller));
-    // A form that lacked the hidden categories would remove them from a draft.
-    if (!is_member && !show.state->was_published) co_return is_member.error();
-    view.is_for_member = is_member.value_or(false);
-  }
-  auto response = json_response(status, json_of([&](JsonWriter& json) { write_show(json, view); }));
-  if (hides && request.method == "GET") response.header("Cache-Control", "private, no-cache");
-  // Sales change the body but not the version. If-Match on an edit compares only the version.
-  response.header(
-      "ETag", '"' + std::to_string(show.state->version - 1) + '.' + hex_hash(response.body) + '"');
-  co_return response;
+  const Availability* availability = counts ? &counts->state->availability : nullptr;
+  co_return co_await show_access::render(context, request, show, availability, status, code);
 }
 
 Reply get_show(Context& context, const Request& request) {
-  const auto show = co_await visible_show(context, request);
+  const auto id = co_await path_id<ShowId>(context, request);
+  const auto found = co_await show_on_sale(context.call_by({}), id);
+  const FoundShow show{id, found.show.state};
+  co_await show_access::if_visible(context, request, show);
+  if (found.availability)
+    co_return co_await show_access::render(context, request, show, &*found.availability, 200,
+                                           nullptr);
   co_return co_await show_response(context, request, show, 200);
 }
 

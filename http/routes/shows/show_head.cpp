@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
@@ -48,13 +49,12 @@ RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& re
   }
   const auto id = show_pages::id_under("shows/", request);
   if (!id) co_return std::nullopt;
-  const auto seen = co_await attempt(context.market.shows.get(*id, context.deadline()));
-  if (!seen || !seen->state->was_published || seen->state->is_taken_down) co_return std::nullopt;
+  const auto found = co_await attempt(show_on_sale(context.call_by({}), *id));
+  if (!found) co_return std::nullopt;
+  const FoundShow show{*id, found->show.state};
+  if (!show.state->was_published || show.state->is_taken_down) co_return std::nullopt;
 
-  const FoundShow show{*id, seen->state};
-  const auto counts =
-      co_await attempt(read_allocation(context, show, Allocator::ReadAvailability{}));
-  const ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
+  const ShowView view = show.view(context, found->availability ? &*found->availability : nullptr);
   const std::string schema = show_schema_json(view, origin_of(context, request));
   const Show::Details& details = show.state->details;
   const std::string picture = details.picture ? picture_path(*id, *details.picture) : "";

@@ -52,7 +52,7 @@ Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
 }
 
 Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
-  const auto show = co_await call.market.shows.get_recent(id, call.deadline());
+  const auto show = co_await call.market.shows.get_cached(id);
   const Show::State& state = *show.state;
   if (!state.was_published || state.is_taken_down) co_return rejected_as(Rejection::not_found);
   std::vector<TicketRow> rows;

@@ -22,9 +22,9 @@ struct ReadShow {
     ShowOnSale found;
     found.show = co_await call.market.shows.get(request.id, call.deadline());
     if (!found.show.state->was_published) co_return found;
-    const auto counts = co_await call.market.allocation.allocate(
-        request.id, Allocator::ReadAvailability{request.with_seats}, call.deadline());
-    found.availability = counts.state->availability;
+    const auto counts = co_await attempt(call.market.allocation.allocate(
+        request.id, Allocator::ReadAvailability{request.with_seats}, call.deadline()));
+    if (counts) found.availability = counts->state->availability;
     co_return found;
   }
 };

@@ -12,7 +12,7 @@ namespace usher {
 
 struct ShowOnSale {
   Seen<Show> show;
-  std::optional<Availability> availability;  // nullopt: the show was never published
+  std::optional<Availability> availability;  // nullopt: never published, or not readable now
 };
 
 // One request to the show's leader. It checks no permission.
