@@ -104,4 +104,4 @@ def shell_checks(files: list[Path]) -> Iterator[Check]:
 # The checks start in this order. ESLint is one long process, so it must not come last.
 CHECKS: dict[str, Callable[[list[Path]], Iterator[Check]]] = {
     "javascript": javascript_checks, "c++": cpp_checks, "awaits": await_checks, "go": go_checks,
-    "python": python_checks, "shell": shell_checks}
+    "python": python_checks, "shell": shell_checks, "format": format_checks}

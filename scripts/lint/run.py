@@ -10,7 +10,7 @@ from pathlib import Path
 
 import clang_tidy
 from cache import Passed, key_of, version_of
-from linters import CHECKS, Check, format_checks
+from linters import CHECKS, Check
 from new_files import baseline, language_of, new_among, paths_in
 
 PROGRAMS = {"c++": [clang_tidy.PROGRAM], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
@@ -40,6 +40,10 @@ def lint_keys(linter: str, files: list[Path], sources: list[Path]) -> dict[Path,
 def format_keys(files: list[Path]) -> dict[Path, str]:
     version = version_of("clang-format")
     return {file: key_of([file, Path(".clang-format")], version) for file in files}
+
+
+def formatters_of(files: list[Path]) -> dict[Path, str | None]:
+    return {file: "format" if file.suffix in (".cpp", ".hpp") else None for file in files}
 
 
 def linters_of(files: list[Path], sources: list[Path]) -> dict[Path, str | None]:
@@ -79,19 +83,16 @@ def main() -> int:
     sources = paths_in(sys.stdin.read())
     wanted = set(paths_in(arguments.only.read_text()) if arguments.only else sources)
 
-    if arguments.format:
-        keys = format_keys([file for file in sorted(wanted) if file.suffix in (".cpp", ".hpp")])
-    else:
-        keys = {}
-        linters = linters_of([file for file in sources if file in wanted], sources)
-        for linter, files in grouped(list(linters), linters):
-            keys |= lint_keys(linter, files, sources)
+    selected = [file for file in sources if file in wanted]
+    linters = formatters_of(selected) if arguments.format else linters_of(selected, sources)
+    keys: dict[Path, str] = {}
+    for linter, files in grouped(selected, linters):
+        keys |= format_keys(files) if linter == "format" else lint_keys(linter, files, sources)
     passed = Passed()
     due = [file for file, key in keys.items() if key not in passed]
     print(f"checking {len(due)} files; {len(keys) - len(due)} have passed before", flush=True)
 
-    checks = list(format_checks(due)) if arguments.format else [
-        check for linter, files in grouped(due, linters) for check in CHECKS[linter](files)]
+    checks = [check for linter, files in grouped(due, linters) for check in CHECKS[linter](files)]
     times = {file: file.stat().st_mtime_ns for file in due}
     failing = failing_files(checks, arguments.jobs)
     for file in set(due) - failing:
