@@ -25,11 +25,11 @@ class OfficeShop(SharedShop):
         self.seller.does("PUT", "seller/invoice-details", name="Town Theatre", prefix="TT-",
                          address="1 Market Square\nBonn", taxId="DE123", timeZone="UTC")
 
-    def seated_show(self, **fields):
+    def seated_show(self, row="A", **fields):
         """Returns its ID and its four seats, which cost 20."""
         form = SHOW | {"categories": [{"name": "Floor", "price": 20}]} | fields
         show = self.seller.does("POST", "shows", **form)["id"]
-        plan = "row,seat,category\n" + "".join(f"A,{seat},Floor\n" for seat in range(1, 5))
+        plan = "row,seat,category\n" + "".join(f"{row},{seat},Floor\n" for seat in range(1, 5))
         self.node.call("PUT", f"/api/shows/{show}/seats", plan.encode(),
                        self.seller.headers | {"Content-Type": "text/csv"}, 200)
         self.seller.does("POST", f"shows/{show}/publish")

@@ -103,6 +103,13 @@ class Languages(OfficeShop):
         newcomer.does("POST", "users/signup", email=newcomer.email, password="long enough")
         self.only_mail(newcomer, "Bestätigen Sie")
 
+    def test_an_invoice_translates_the_labels_of_a_seat_but_not_the_name_of_its_row(self):
+        guest = Guest(self.node, GERMAN)
+        show, seats = self.seated_show(row="Back row 2", title="Gala", taxRate=7)
+        [ticket] = guest.pay(guest.hold(show, items=[{"ticketIds": seats[:1]}]))
+        self.assertIn("Reihe Back row 2, Platz 1",
+                      self.printed(self.documents(ticket["orderId"], 1)[0], guest))
+
     def test_times_in_the_wrong_order_name_their_field_in_any_language(self):
         seller = self.person(self.seller.headers | {"Usher-Language": "de"})
         for field, year in (("endsAt", 2020), ("doorsAt", 2199), ("saleOpensAt", 2199)):

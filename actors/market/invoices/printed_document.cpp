@@ -1,5 +1,6 @@
 #include "actors/market/invoices/printed_document.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/market/shows/local_time.hpp"
@@ -20,8 +21,13 @@ std::string party_text(const Party& party, const Language& language) {
 // order may have moved to other seats since then.
 std::string line_text(const std::string& stored, const Language& language) {
   constexpr std::string_view row_label = "row ", seat_label = ", seat ";
-  const auto seat_at = stored.rfind(seat_label), row_at = stored.rfind(row_label, seat_at);
-  if (seat_at == std::string::npos || row_at == std::string::npos) return stored;
+  const auto seat_at = stored.rfind(seat_label);
+  if (seat_at == std::string::npos) return stored;
+  std::size_t row_at = 0;
+  for (const std::string_view start : {"(row ", ", row "})
+    if (const auto at = stored.rfind(start, seat_at); at < seat_at && at + start.size() < seat_at)
+      row_at = std::max(row_at, at + start.size() - row_label.size());
+  if (row_at == 0) return stored;
   const std::string row = stored.substr(0, seat_at).substr(row_at + row_label.size());
   const Phrase line = phrase("{0}row {1}, seat {2}", stored.substr(0, row_at), row,
                              stored.substr(seat_at + seat_label.size()));
