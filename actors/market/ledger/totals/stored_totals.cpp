@@ -119,9 +119,11 @@ RunningTotals::Saved RunningTotals::save(ShardNumber shard, Saving saving) {
 bool RunningTotals::has_wrong_checkpoint(ShardNumber shard) {
   Followed resumed, replayed;
   replayed.books.is_loaded = replayed.names.is_loaded = true;
-  for (Followed* each : {&resumed, &replayed})
-    for (const Reading reading : {Reading::books, Reading::names})
-      if (!catch_up(shard, *each, reading, std::numeric_limits<std::size_t>::max())) return false;
+  constexpr auto whole_log = std::numeric_limits<std::size_t>::max();
+  for (const Reading reading : {Reading::books, Reading::names}) {
+    if (!catch_up(shard, replayed, reading, whole_log)) return false;  // the log is at fault
+    if (!catch_up(shard, resumed, reading, whole_log)) return true;
+  }
   return resumed.books.value.totals != replayed.books.value.totals ||
          resumed.names.value != replayed.names.value;
 }
