@@ -128,7 +128,6 @@ Reply list_owed(Context& context, const Request& request, const UserId& seller,
 
 void add_box_office_routes(Routes& routes) {
   using namespace box_office_routes;
-  const Route change_contact_route{change_contact, form_body, access_sale};
   const Repeats as_it_is = replayed_by(replay_sale);
   routes.on("POST", "/api/box-office/sales", {post_sale, form_body, user_or_key}, claims_key)
       .on("GET", "/api/box-office/report",
@@ -137,8 +136,8 @@ void add_box_office_routes(Routes& routes) {
           {list_owed, allowed_to(Action::sell_at_counter, seller_for), Paged{}})
       .on("POST", "/api/orders/:id/move", {post_move, form_body, user_or_key, path_id<OrderId>},
           as_it_is)
-      .on("PUT", "/api/orders/:id/contact", change_contact_route, as_it_is)
-      .on("DELETE", "/api/orders/:id/contact", change_contact_route, as_it_is);
+      .on("PUT", "/api/orders/:id/contact", {change_contact, form_body, access_sale}, as_it_is)
+      .on("DELETE", "/api/orders/:id/contact", {change_contact, json_body, access_sale}, as_it_is);
 }
 
 }  // namespace usher::http
