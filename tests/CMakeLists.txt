@@ -34,7 +34,9 @@ usher_optimise(-O1 usher_test_main usher_test_paths)
 add_test(NAME copy_servers
          COMMAND ${CMAKE_COMMAND} -DFROM=${PROJECT_BINARY_DIR} -DTO=${PROJECT_BINARY_DIR}/tested
                  -P ${PROJECT_SOURCE_DIR}/cmake/copy_servers.cmake)
-set_tests_properties(copy_servers PROPERTIES FIXTURES_SETUP servers)
+# It runs alone. Cheap tests would otherwise start beside it, and leave no room for the widest ones
+# until the end of the run.
+set_tests_properties(copy_servers PROPERTIES FIXTURES_SETUP servers RUN_SERIAL ON)
 
 # usher_tests(FOLDER [options of usher_add_test] LINK libs... [APART files...]): FOLDER/*_test.cpp
 function(usher_tests folder)

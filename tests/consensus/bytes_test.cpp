@@ -133,18 +133,4 @@ TEST_CASE("a span that can't be one is refused") {
   }
 }
 
-TEST_CASE("a writer keeps the order of its values wherever its buffer fills") {
-  for (std::size_t size = 0; size <= 2 * ByteWriter::buffer_bytes; ++size) {
-    for (const std::string start : {"", "start"}) {
-      const std::string middle(size, 'm'), expected = start + 'a' + middle + "12345678";
-      ByteWriter out{start};
-      out.u8('a').raw(middle).u64(0x3132333435363738);
-      REQUIRE(out.size() == expected.size());
-      REQUIRE(out.view() == expected);
-      REQUIRE(out.raw("z").take() == expected + 'z');
-      REQUIRE(out.take().empty());
-    }
-  }
-}
-
 }  // namespace bytes_test

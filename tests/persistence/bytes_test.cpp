@@ -147,5 +147,19 @@ TEST_CASE("the hash is the beginning of SHA-256") {
   CHECK(text(hash_of("abc")) == "ba7816bf8f01cfea414140de5dae2223");
 }
 
+TEST_CASE("a writer keeps the order of its values wherever its buffer fills") {
+  for (std::size_t size = 0; size <= 2 * ByteWriter::buffer_bytes; ++size) {
+    for (const std::string start : {"", "start"}) {
+      const std::string middle(size, 'm'), expected = start + 'a' + middle + "12345678";
+      ByteWriter out{start};
+      out.u8('a').raw(middle).u64(0x3132333435363738);
+      REQUIRE(out.size() == expected.size());
+      REQUIRE(out.view() == expected);
+      REQUIRE(out.raw("z").take() == expected + 'z');
+      REQUIRE(out.take().empty());
+    }
+  }
+}
+
 }  // namespace
 }  // namespace usher::bytes_test

@@ -1,6 +1,6 @@
 // The limits on what one buyer holds without paying (ShopRules). They hold across shows, nodes and
 // restarts, and apply from cluster version 13. The buyer's home slot has an upper bound
-// (listings/hold_counts.hpp), and stored orders are read only if that exceeds a limit.
+// (hold_counts.hpp), and stored orders are read only if that exceeds a limit.
 #pragma once
 
 #include <cstdint>
