@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <tuple>
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
@@ -202,7 +203,8 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
     rows.push_back({*id, order->version, *order->state});
     ++added;
   }
-  std::ranges::sort(rows, std::greater{}, [](const OrderRow& row) { return row.state.placed_at; });
+  std::ranges::sort(rows, std::greater{},
+                    [](const OrderRow& row) { return std::tie(row.state.placed_at, row.id); });
   if (rows.size() > AudienceService::found_max) rows.resize(AudienceService::found_max);
   co_return rows;
 }
