@@ -30,6 +30,7 @@ class HeldMail(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), SmtpSession)
         self.arrivals: queue.Queue[threading.Event] = queue.Queue()
         self.confirmation: threading.Event | None = None
+        self.by_message_id: dict[bytes, threading.Event] = {}
 
     def take_next(self) -> None:
         """Confirms the mail that is held, and waits until the next one has arrived."""
@@ -56,10 +57,12 @@ class SmtpSession(socketserver.StreamRequestHandler):
 
     def hold_mail(self) -> None:
         self.wfile.write(b"354 Go on\r\n")
-        while self.rfile.readline() not in (b"", b".\r\n"):
-            pass
-        confirmation = threading.Event()
-        self.server.arrivals.put(confirmation)
+        confirmation = new = threading.Event()
+        while (line := self.rfile.readline()) not in (b"", b".\r\n"):
+            if line.lower().startswith(b"message-id:"):  # A new leader repeats the held mail.
+                confirmation = self.server.by_message_id.setdefault(line, new)
+        if confirmation is new:
+            self.server.arrivals.put(confirmation)
         confirmation.wait()
 
 

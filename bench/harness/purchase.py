@@ -22,13 +22,13 @@ PATIENCE = ("actors.passivate_idle=1h", "limits.idle_time_max=1h", "mail.timeout
 Step = tuple[str, Callable[[Guest], None], list[Guest]]
 
 
-def far_shards(placement: list[dict[str, Any]]) -> list[int]:
-    """Shard 0's leader does the work of the whole shop. It has no replica of these shards, or at
-    least does not lead them. A show in any other shard would make some runs cheaper by chance."""
+def far_shard(placement: list[dict[str, Any]]) -> int:
+    """Shard 0's leader does the work of the whole shop. It has no replica of this shard, or at
+    least does not lead it. A show in a random shard would make some runs cheaper by chance."""
     first = placement[0]["leader"]
     far = ([each for each in placement if first not in each["voters"]] or
            [each for each in placement if first != each["leader"]])
-    return [each["shard"] for each in far if each["leader"] == far[0]["leader"]]
+    return int(far[0]["shard"])
 
 
 class Purchases:
@@ -37,14 +37,16 @@ class Purchases:
         self.theatre, self.mail, self.webhooks = theatre, mail, webhooks
         self.lines, self.invoice_every_s = lines, invoice_every_s
         self.show = self.full_show = self.taxed_show = ""
+        self.shard: int | None = None  # of all shows, so that one node sends all their mail
 
     def publish(self, seats: int, **details: object) -> str:
         seller = self.theatre.seller
         show = draft_show(seller, **details)
         if len(self.lines) > 1:
             placement = self.theatre.operator.ask("GET", "/api/admin/cluster")["placement"]
-            shards = far_shards(placement)
-            while int(show[SLOT_DIGITS], 16) * len(placement) >> 16 not in shards:
+            if self.shard is None:
+                self.shard = far_shard(placement)
+            while int(show[SLOT_DIGITS], 16) * len(placement) >> 16 != self.shard:
                 show = draft_show(seller, **details)
         open_sale(seller, show, seats)
         return show
