@@ -318,6 +318,9 @@ TEST_CASE("new buyers share a round, but not while the leader before may still h
     ++rounds;
     done(true);
   };
+  const_cast<Runtime&>(runtime).fence_shards = [&](const ShardSet&, auto done) {
+    runtime.fence(std::move(done));
+  };
   constexpr int crowd = 10;
   int buyers = 0;
   const auto rounds_of_crowd = [&] {
@@ -334,7 +337,10 @@ TEST_CASE("new buyers share a round, but not while the leader before may still h
   shops.pass(runtime.options.stalled_append_ms);
   CHECK(rounds_of_crowd() >= crowd);
   shops.pass(runtime.options.stalled_append_ms + 1'000);
-  CHECK(rounds_of_crowd() == 1);
+  constexpr int loading_the_counts = 1 + shards;  // the waiting lists, and each shard's orders
+  CHECK(rounds_of_crowd() == 1 + loading_the_counts);
+  shops.pass(runtime.options.stalled_append_ms);
+  CHECK(rounds_of_crowd() == 0);
 }
 
 TEST_CASE("an account is read at any node while that is known to lag little, else at its leader") {

@@ -53,7 +53,7 @@ class DataKey(unittest.TestCase):
         for keys in [], [NEW]:
             with self.serving(*keys, data="stolen"):
                 self.expect_keys(unencrypted=0, unreadable=1)
-                self.assertIn("USHER_DATA_KEY does not decrypt", self.node.log())
+                self.node.wait_for_log("USHER_DATA_KEY does not decrypt")
                 for path in (f"orders/{ticket['orderId']}/tickets", "wallet/bought",
                              f"tickets/{ticket['id']}/ticket.pdf"):
                     self.assertEqual(self.ann.call("GET", path).status, 503, path)

@@ -115,7 +115,7 @@ class Damage(ArchiveCase):
             self.sell("a")
             (self.folder / "archive").rename(self.folder / "lost")
             self.sell("b")
-            self.assertIn("has disappeared", self.node.log())
+            self.node.wait_for_log("has disappeared")
             self.assertEqual(self.titles(), ["a", "b"])
 
     def test_an_absent_archive_raises_an_alarm_and_catches_up(self):
@@ -149,7 +149,7 @@ class Keys(ArchiveCase):
         self.program.environment.clear()
         with self.serving():
             self.sell("a")
-            self.assertIn("USHER_DATA_KEY is not set", self.node.log())
+            self.node.wait_for_log("USHER_DATA_KEY is not set")
         self.assertEqual(self.titles(), ["a"])
         self.program.environment["USHER_DATA_KEY"] = KEY
         self.assertIn("not encrypted", self.refused_restore())

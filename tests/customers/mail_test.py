@@ -157,7 +157,7 @@ class Mails(ShopCase):
         self.start()
         self.assertEqual(len(self.mails(buyer, "Your ticket")), 1)
         self.assertEqual(len(self.mails(seller, "Sold")), 1)
-        self.assertIn("answered 451", self.node.log())
+        self.node.wait_for_log("answered 451")
 
     def test_a_dead_server_is_probed_instead_of_tried_for_every_mail(self):
         self.server.silent = True
@@ -181,7 +181,7 @@ class Mails(ShopCase):
         self.assertEqual(self.mails(self.sign_up("unknown@example.com")), [])
         self.assertEqual(self.server.connections, 1)
         self.assertNotIn("unknown@", self.node.log())
-        self.assertIn("550 [address] does not exist", self.node.log())
+        self.node.wait_for_log("550 [address] does not exist")
 
     def test_mail_waits_while_the_senders_quota_is_used_up(self):
         self.start()
@@ -313,7 +313,7 @@ class Mails(ShopCase):
         self.drain()
         [file] = (self.folder / "mail").glob("*.eml")
         self.assertIn(f"127.0.0.1:{self.node.port}/auth/reset#", parse(file.read_bytes()).text)
-        self.assertIn(".eml files", self.node.log())
+        self.node.wait_for_log(".eml files")
 
     def test_production_without_a_server_warns_and_offers_no_reset(self):
         self.program.environment["STRIPE_KEY"] = "sk_live_fixtures"

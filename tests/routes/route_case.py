@@ -22,7 +22,7 @@ SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
             "orders.live_per_buyer_max": "0", "subscriptions.count_max": "1000",
             "rate.signins_per_minute_per_client": "0", "rate.signups_per_minute_per_client": "0",
             "webhooks.http": "true", "webhooks.private_addresses": "true",
-            "orders.guest_places_max": "10000"}
+            "orders.guest_places_max": "10000", "journal.erase_delay": "100ms"}
 if IS_SANITIZED:  # the largest requests would get 503 for waiting too long
     SETTINGS["actors.ask_deadline"] = "1m"
 NUMBERS = itertools.count(1)

@@ -65,6 +65,7 @@ Reply list_wallet(Context& context, const Request& request, const Session& sessi
   const auto page = co_await page_from(context.market.admission.tickets(selection, paging.wanted));
   const auto keys = co_await signing_keys(context);
   std::vector<Pass> passes;
+  passes.reserve(page.rows.size());
   for (const TicketRow& row : page.rows)
     passes.push_back(co_await holders_pass(row.id, row.state, *keys.state));
   auto shown = co_await context.market.admission.withhold_codes(session.user, std::move(passes));

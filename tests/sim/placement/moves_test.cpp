@@ -120,9 +120,11 @@ void outdated_leader(MovingCluster& cluster) {
   cluster.withhold_metadata(only(outdated));
   cluster.command({What::drain, static_cast<NodeNumber>(outdated % 4 + 1)});
   cluster.pass(6'000);
-  for (const NodeNumber node : nodes_in(cluster.running() & ~only(outdated))) {
-    cluster.crash(only(node), 500);
-    cluster.pass(2'000);
+  for (int round = 0; round < 4; ++round) {  // it does not win every election
+    for (const NodeNumber node : nodes_in(cluster.running() & ~only(outdated))) {
+      cluster.crash(only(node), 500);
+      cluster.pass(2'000);
+    }
   }
 }
 
