@@ -56,6 +56,11 @@ function(usher_optimise level)
   endforeach()
 endfunction()
 
+# Deprecated. Applications that were copied from the blog of 0.4.0 call it.
+function(usher_cold)
+  usher_optimise(-O1 ${ARGN})
+endfunction()
+
 # usher_link_first(PROGRAM LAYER...): links the objects of these layers, except the cold units, before
 # all libraries. The linker keeps the first copy of each template, which must be an optimised one.
 function(usher_link_first program)
