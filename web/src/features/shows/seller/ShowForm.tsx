@@ -29,7 +29,7 @@ const fieldLabels = () => ({
   title: t`Title`,
   venue: t`Venue`,
   address: t`Address`,
-  organizer: t`Organizer`,
+  organizer: t`Organiser`,
   description: t`Description`,
   startsAt: t`Start`,
   doorsAt: t`Doors open`,
