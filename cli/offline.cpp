@@ -12,6 +12,7 @@
 
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/small_file.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/wiring/other_shards.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
@@ -173,9 +174,8 @@ int verify(const std::filesystem::path& data, const std::filesystem::path& again
 
 int rebuild(const std::filesystem::path& data) {
   // Snapshots are sent to other nodes, which may still run 0.4.0. Older forms would drop fields.
-  constexpr std::uint16_t version_of_0_4 = 13;
   if (const auto membership = read_membership(data).value_or(std::nullopt))
-    cluster_version = std::max(membership->standing.version, version_of_0_4);
+    cluster_version = std::max(membership->standing.version, version_of_release_0_4);
   if (const int status = rebuild_directory<TicketShop>(data); status != 0) return status;
   std::error_code failed;
   std::filesystem::remove_all(totals_folder(data), failed);

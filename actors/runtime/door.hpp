@@ -71,13 +71,10 @@ class Door {
     if (std::cmp_greater_equal(runtime_.gauges.asks_in_flight.load(),
                                runtime_.options.asks_in_flight_max))
       return std::nullopt;
-    const auto snapshot = runtime_.journal.read_snapshot(runtime_.shards.shard_of(slot_of(key)),
-                                                         stream_of(key), Reach::memory);
-    if (!snapshot || !*snapshot || runtime_.journal.is_applying()) return std::nullopt;
-    auto state = Compiled<A>::decode((*snapshot)->state);
-    if (!state) return std::nullopt;
-    runtime_.gauges.asks.fetch_add(1, std::memory_order_relaxed);
-    return seen_as<A>(AnySeen{(*snapshot)->version, std::move(state)});
+    auto seen =
+        snapshot_in_memory<A>(runtime_.journal, runtime_.shards.shard_of(slot_of(key)), key);
+    if (seen) runtime_.gauges.asks.fetch_add(1, std::memory_order_relaxed);
+    return seen;
   }
   // As get(), but what was answered within the last `lag_ms_max` may be missing. Then it mostly
   // takes no other node, and wakes no aggregate.

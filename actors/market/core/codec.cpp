@@ -13,7 +13,6 @@ namespace usher {
 
 static constexpr std::uint16_t version_of_cluster_scope = 10;
 static constexpr std::uint16_t version_of_release_0_3 = 12;
-static constexpr std::uint16_t version_of_release_0_4 = 13;
 static constexpr std::uint16_t version_of_release_0_5 = 14;
 
 bool all_nodes_read_payment_terms() { return cluster_version >= version_of_release_0_3; }

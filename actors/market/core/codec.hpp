@@ -81,6 +81,7 @@ template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read_shows();
 // Mail, audit entries, waiting rooms and Account::Update.
 [[nodiscard]] bool all_nodes_read_customer_records();
+inline constexpr std::uint16_t version_of_release_0_4 = 13;
 // The records, kinds of mail and queries of version 13.
 [[nodiscard]] bool all_nodes_read_release_0_4();
 // The records and requests of version 14.

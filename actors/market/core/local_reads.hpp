@@ -16,11 +16,7 @@ std::optional<Seen<A>> committed_here(const Runtime& runtime, const typename A::
   const ShardNumber shard = runtime.shards.shard_of(slot_of(key));
   if (!runtime.options.recover_from_memory || !runtime.directory.is_readable(shard))
     return std::nullopt;
-  const auto snapshot = runtime.journal.read_snapshot(shard, stream_of(key), Reach::memory);
-  if (!snapshot || !*snapshot || runtime.journal.is_applying()) return std::nullopt;
-  auto state = Compiled<A>::decode((*snapshot)->state);
-  if (!state) return std::nullopt;
-  return seen_as<A>(AnySeen{(*snapshot)->version, std::move(state)});
+  return snapshot_in_memory<A>(runtime.journal, shard, key);
 }
 
 // Lets several reads of one slot share a read barrier. Construct it, ask one aggregate of the slot,

@@ -107,7 +107,7 @@ void LimitedReservations::count_again(TicketId id, Ticket::Reserve reservation, 
   auto then = [this, id, reservation = std::move(reservation), options,
                deadline = KeptDeadline{options.deadline, now()},
                done = std::move(done)](const Answered<std::monostate>& counted) mutable {
-    if (!counted && counted.error().why != decltype(Refusal::why){Failure::overloaded})
+    if (!counted && !is(counted.error(), Failure::overloaded))
       return done(tl::unexpected(counted.error()));
     options.deadline = deadline.seen_at(now());
     count_and_reserve(id, reservation, options, done, /*is_sure=*/true);

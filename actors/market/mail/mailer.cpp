@@ -40,8 +40,7 @@ Mail::Command limited(MailKind kind) {
 constexpr std::string_view awaits_shard = "The account, the tickets or Stripe are unavailable";
 
 Mail::Command unread(const Refusal& refusal) {
-  if (refusal.why == decltype(Refusal::why){Failure::unavailable})
-    return Mail::Defer{std::string{awaits_shard}};
+  if (is(refusal, Failure::unavailable)) return Mail::Defer{std::string{awaits_shard}};
   return Mail::Defer{"The account or the tickets could not be read"};
 }
 

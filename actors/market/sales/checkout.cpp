@@ -203,11 +203,6 @@ Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::option
   }
 }
 
-Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted) {
-  auto paid = co_await pay_once(std::move(call), std::move(wanted), std::nullopt);
-  co_return std::move(paid.order);
-}
-
 Task<> require_terms(Invocation call, ShopFileId terms) {
   const auto brand = co_await attempt(call.market.identity.brand(call));
   if (brand && (*brand)->identity.file(ShopPart::terms) == terms) co_return {};

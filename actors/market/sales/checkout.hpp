@@ -78,15 +78,12 @@ struct PaymentAttempt {
   std::optional<ShopFileId> terms = {};
 };
 
-// OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
-Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt wanted);
-
 struct PaymentResult {
   PaymentId payment;
   Seen<Order> order;
 };
-// The same under a client's key. A repeat gets the payment of the first request, not
-// `wanted.payment`.
+// OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
+// A repeat under the client's key gets the payment of the first request, not `wanted.payment`.
 Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key);
 
 // Rejected as not_found unless the shop has or had these terms.

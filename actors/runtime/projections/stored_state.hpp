@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <limits>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "actors/runtime/answers.hpp"
@@ -99,6 +100,17 @@ tl::expected<Seen<A>, StorageError> stored_aggregate(const Journal& journal, Sha
     return stored_stream(journal, shard, key, reach);
   else
     return seen_as<A>(stored_stream(journal, shard, {&state_reader<A>, stream_of(key)}, reach));
+}
+
+// Never blocks. nullopt if the snapshot is not in memory, or a commit is only partly applied.
+template <class A>
+std::optional<Seen<A>> snapshot_in_memory(const Journal& journal, ShardNumber shard,
+                                          const typename A::Key& key) {
+  const auto snapshot = journal.read_snapshot(shard, stream_of(key), Reach::memory);
+  if (!snapshot || !*snapshot || journal.is_applying()) return std::nullopt;
+  auto state = Compiled<A>::decode((*snapshot)->state);
+  if (!state) return std::nullopt;
+  return seen_as<A>(AnySeen{(*snapshot)->version, std::move(state)});
 }
 
 }  // namespace usher

@@ -101,8 +101,7 @@ RunningTotals::Saved RunningTotals::save(ShardNumber shard, Saving saving) {
       saved = stored_totals::store(names, followed.names,
                                    saving == Saving::changed || (erases && has_erased_name));
   }
-  if (!saved && std::get<Failure>(saved.error().why) == Failure::overloaded)
-    return Saved::still_behind;
+  if (!saved && is(saved.error(), Failure::overloaded)) return Saved::still_behind;
 
   // A file of names that cannot be kept up to date may contain an erased one.
   if (erases) {
