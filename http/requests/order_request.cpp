@@ -26,30 +26,6 @@ std::optional<AnId> id_in_order(const JsonValue& value) {
   return value.is_string() ? AnId::parse(value.text) : std::nullopt;
 }
 
-tl::expected<WantedItem, Complaint> read_wanted(const JsonValue& object) {
-  if (!object.is_object())
-    return order_error(phrase("Expected an object with category and quantity"), "items");
-  WantedItem item;
-  if (const auto category = object.find("category")) {
-    if (category->is_string()) item.category = category->text;
-    if (!category->is_string() || item.category.size() > wanted_category_bytes_max)
-      return order_error(phrase("Category must be the name of one of the show's categories"),
-                         "category");
-  }
-  if (const auto quantity = object.find("quantity")) {
-    const auto count = quantity->as_unsigned();
-    if (!count) return order_error(phrase("Quantity must be a positive whole number"), "quantity");
-    item.quantity = *count;
-    if (item.quantity > Order::tickets_max) return wrong_order_size("quantity");
-  }
-  if (const auto together = object.find("together")) {
-    if (!together->is_boolean())
-      return order_error(phrase("Together must be true or false"), "together");
-    item.together = together->text == "true";
-  }
-  return item;
-}
-
 OrderCheck add_chosen(const JsonValue& list, const std::string& category,
                       std::vector<WantedItem>& items) {
   if (!list.is_array())
@@ -72,7 +48,7 @@ OrderCheck add_items(const JsonValue& list, std::vector<WantedItem>& items) {
   const auto objects = list.children();
   if (objects.size() > Order::tickets_max) return wrong_order_size("items");
   for (const auto& object : objects) {
-    auto item = read_wanted(object);
+    auto item = read_wish(object);
     if (!item) return tl::unexpected{item.error()};
     const auto ids = object.find("ticketIds");
     if (ids.has_value() == object.contains("quantity"))
@@ -136,6 +112,28 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
   return parts;
 }
 
-tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body) { return read_wanted(body); }
+tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body) {
+  if (!body.is_object())
+    return order_error(phrase("Expected an object with category and quantity"), "items");
+  WantedItem item;
+  if (const auto category = body.find("category")) {
+    if (category->is_string()) item.category = category->text;
+    if (!category->is_string() || item.category.size() > wanted_category_bytes_max)
+      return order_error(phrase("Category must be the name of one of the show's categories"),
+                         "category");
+  }
+  if (const auto quantity = body.find("quantity")) {
+    const auto count = quantity->as_unsigned();
+    if (!count) return order_error(phrase("Quantity must be a positive whole number"), "quantity");
+    item.quantity = *count;
+    if (item.quantity > Order::tickets_max) return wrong_order_size("quantity");
+  }
+  if (const auto together = body.find("together")) {
+    if (!together->is_boolean())
+      return order_error(phrase("Together must be true or false"), "together");
+    item.together = together->text == "true";
+  }
+  return item;
+}
 
 }  // namespace usher::http

@@ -17,13 +17,8 @@
 namespace usher::http {
 namespace {
 
-Phrase bad_cursor() {
-  return phrase("After must be a cursor from a Link header of this very list, in this order");
-}
-
-tl::unexpected<Response> refuse(Phrase message, std::string field,
-                                ErrorCode code = code::invalid_parameter) {
-  return tl::unexpected{field_error(code, std::move(message), std::move(field))};
+tl::unexpected<Response> refuse(Phrase message, std::string field) {
+  return tl::unexpected{field_error(code::invalid_parameter, std::move(message), std::move(field))};
 }
 
 std::optional<TicketSort> sort_named(std::string_view name) {
@@ -135,7 +130,7 @@ tl::expected<PageRequest, Response> page_in(const Request& request, const PageLi
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
   const std::string cursor = cursor_in(scope, place);
   if (!fits || !after->starts_with(cursor.substr(0, cursor.find_first_of("-."))))
-    return refuse(bad_cursor(), "after", code::invalid_cursor);
+    return tl::unexpected{unknown_cursor()};
   if (cursor != *after) return tl::unexpected{history_gone()};
   page.after = std::string{place};
   return page;
@@ -208,6 +203,11 @@ Response history_gone() {
                         phrase("The cursor is of another history: start over without it"));
 }
 
-Response unknown_cursor() { return field_error(code::invalid_cursor, bad_cursor(), "after"); }
+Response unknown_cursor() {
+  return field_error(
+      code::invalid_cursor,
+      phrase("After must be a cursor from a Link header of this very list, in this order"),
+      "after");
+}
 
 }  // namespace usher::http

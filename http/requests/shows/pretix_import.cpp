@@ -81,10 +81,10 @@ class Reader {
 
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
     if (++count_ > Show::places_max) return too_many_seats(seat.line);
-    auto number = label_of(seat, "seat_number", phrase("the seat"));
+    auto number = label_of(seat, "seat_number", the_seat_);
     if (!number) return tl::unexpected{number.error()};
     if (number->empty()) return error_in_line(seat.line, phrase("the seat number is missing"));
-    auto category = label_of(seat, "category", phrase("the category"));
+    auto category = label_of(seat, "category", the_category_);
     if (!category) return tl::unexpected{category.error()};
     seats_.push_back({seat.line, rows_.size(), std::move(*number), std::move(*category), position});
     return {};
@@ -92,7 +92,7 @@ class Reader {
 
   ImportStep end_row(const JsonNode& row, Point origin) {
     if (seats_.empty() || seats_.back().row != rows_.size()) return {};
-    auto number = label_of(row, "row_number", phrase("the row"));
+    auto number = label_of(row, "row_number", the_row_);
     if (!number) return tl::unexpected{number.error()};
     rows_.push_back({std::move(*number), origin});
     return {};
@@ -116,6 +116,9 @@ class Reader {
     return {};
   }
 
+  const Phrase the_seat_ = phrase("the seat");
+  const Phrase the_category_ = phrase("the category");
+  const Phrase the_row_ = phrase("the row");
   SeatCollector collector_;
   std::deque<Seat> seats_;  // of the current zone
   std::deque<Row> rows_;

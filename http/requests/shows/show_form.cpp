@@ -251,30 +251,6 @@ tl::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Detail
   return start;
 }
 
-Validated<std::vector<TimeMs>> dates_in(const JsonValue& body, const Show::Details& model,
-                                        TimeMs now) {
-  const auto list = body.list_of("dates");
-  if (list.empty() || list.size() > Production::dates_max)
-    return tl::unexpected{Complaints{complaint_of(
-        code::invalid_show,
-        phrase("Dates must be a list of 1 to {0} start times", Production::dates_max), "dates")}};
-  std::vector<TimeMs> dates;
-  Complaints complaints;
-  for (std::size_t i = 0; i < list.size(); ++i) {
-    auto start = read_date(list[i], model, now);
-    if (start && std::ranges::count(dates, *start) > 0)
-      start = tl::unexpected<Phrase>{phrase("appears twice")};
-    if (start)
-      dates.push_back(*start);
-    else
-      complaints.push_back(complaint_of(code::invalid_show,
-                                        phrase("Date {0} {1}", i + 1, start.error()),
-                                        "dates[" + std::to_string(i) + ']'));
-  }
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
-  return dates;
-}
-
 }  // namespace
 
 PriceGrid price_grid(const ValidationLimits& limits) {
@@ -306,7 +282,7 @@ Validated<ShowForm> read_production_form(const JsonValue& body, const Show::Stat
                                          const ValidationLimits& limits, TimeMs now) {
   auto form = read_form(body, model, limits, FormOf::production);
   if (!form || model) return form;
-  auto dates = dates_in(body, form->details, now);
+  auto dates = read_dates(body, form->details, now);
   if (!dates) return tl::unexpected{std::move(dates.error())};
   form->dates = *std::move(dates);
   return form;
@@ -314,7 +290,26 @@ Validated<ShowForm> read_production_form(const JsonValue& body, const Show::Stat
 
 Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Details& model,
                                           TimeMs now) {
-  return dates_in(body, model, now);
+  const auto list = body.list_of("dates");
+  if (list.empty() || list.size() > Production::dates_max)
+    return tl::unexpected{Complaints{complaint_of(
+        code::invalid_show,
+        phrase("Dates must be a list of 1 to {0} start times", Production::dates_max), "dates")}};
+  std::vector<TimeMs> dates;
+  Complaints complaints;
+  for (std::size_t i = 0; i < list.size(); ++i) {
+    auto start = read_date(list[i], model, now);
+    if (start && std::ranges::count(dates, *start) > 0)
+      start = tl::unexpected<Phrase>{phrase("appears twice")};
+    if (start)
+      dates.push_back(*start);
+    else
+      complaints.push_back(complaint_of(code::invalid_show,
+                                        phrase("Date {0} {1}", i + 1, start.error()),
+                                        "dates[" + std::to_string(i) + ']'));
+  }
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  return dates;
 }
 
 }  // namespace usher::http

@@ -42,7 +42,7 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
     write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
                context.options.currency());
   if (shape == Shape::list) json.end_array();
-  co_return private_json(200, body);
+  co_return private_json(200, std::move(body));
 }
 
 // GET /api/orders/:id/tickets  ->  200 | 401 | 404 | 503

@@ -13,15 +13,6 @@
 namespace usher::http {
 namespace {
 
-std::string sales_json(const std::vector<OrderRow>& rows, const Currency& currency,
-                       const Occasions& shows) {
-  return json_of([&](JsonWriter& json) {
-    json.array(rows, [&](JsonWriter& out, const OrderRow& row) {
-      write_sale(out, row.id, row.state, {.is_seller = true}, currency, shows);
-    });
-  });
-}
-
 // GET /api/seller/sales?limit&after  ->  200 | 400 | 401 | 503
 Reply list_seller_sales(Context& context, const Request& request, const UserId& seller,
                         Paging& paging) {
@@ -30,9 +21,10 @@ Reply list_seller_sales(Context& context, const Request& request, const UserId& 
     paging.wanted.after = page.next;
     if (page.rows.empty() && page.next) continue;  // only unsold tickets so far
     const Occasions shows = co_await occasions_for(context, page.rows);
-    auto response = private_json(200, sales_json(page.rows, context.options.currency(), shows));
-    paging.link(response, request, page.next);
-    co_return response;
+    const auto write = [&](JsonWriter& json, const OrderRow& row) {
+      write_sale(json, row.id, row.state, {.is_seller = true}, context.options.currency(), shows);
+    };
+    co_return paging.response(request, page, write);
   }
 }
 
