@@ -58,8 +58,11 @@ struct Theatre {
         place_order(as(buyer), {{show, {{"Stalls"}}}, hour_ms, {key, as(buyer).deadline()}}));
   }
   Answered<Seen<Order>> pay(const UserId& buyer, OrderId id, const std::string& card = "tok_visa") {
-    return run(pay_order(as(buyer),
-                         {id, market.ids.new_payment_id(id.slot()), card, "address", patience_ms}));
+    const PaymentAttempt wanted{id, market.ids.new_payment_id(id.slot()), card, "address",
+                                patience_ms};
+    return run(pay_once(as(buyer), wanted, std::nullopt)).map([](const PaymentResult& paid) {
+      return paid.order;
+    });
   }
 };
 

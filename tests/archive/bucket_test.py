@@ -52,7 +52,7 @@ class Bucket(ArchiveCase):
         self.assertIn("SignatureDoesNotMatch", self.refused_restore())
         with self.serving():
             self.seller.sell()
-            eventually("a warning", lambda: "SignatureDoesNotMatch" in self.node.log())
+            self.node.wait_for_log("SignatureDoesNotMatch")
         self.program.environment |= KEYS
         self.url = f"{self.bucket}-missing"
         self.assertIn("NoSuchBucket", self.refused_restore())

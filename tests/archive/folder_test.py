@@ -142,7 +142,7 @@ class Keys(ArchiveCase):
         self.program.environment.clear()
         self.assertIn("USHER_DATA_KEY is not set", self.refused_restore())
         with self.serving():
-            eventually("a refusal", lambda: "the archive is encrypted" in self.node.log())
+            self.node.wait_for_log("the archive is encrypted")
         self.assertEqual(len(self.chains()), 1)
 
     def test_a_shop_without_a_key_is_warned_and_can_add_and_rotate_one(self):
@@ -159,7 +159,7 @@ class Keys(ArchiveCase):
         self.program.environment["USHER_DATA_KEY"] = f"{new},{KEY}"
         with self.serving(keep="1s"):
             self.sell("c")
-            eventually("a new chain", lambda: "renewed the archive" in self.node.log())
+            self.node.wait_for_log("renewed the archive")
             eventually("the old chains to expire", lambda: len(self.chains()) == 1)
         self.program.environment["USHER_DATA_KEY"] = new
         self.assertEqual(self.titles(), ["a", "b", "c"])

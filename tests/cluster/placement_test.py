@@ -8,6 +8,7 @@ from contextlib import contextmanager
 
 from grown_test import Case, kill, start
 from loopback import BINARY, ROOT, TOKEN, eventually
+from checksum import crc32c
 from tiers import long_only
 
 SHARDS = 12
@@ -99,15 +100,6 @@ def start_current(node):
 def upgrade(node):
     assert node.process.stop() == 0
     start_current(node)
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
 
 
 def store_ballot(node, number, drained=None):

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from program import JWT_KEY, OPERATOR, SECRETS, SMALL, Program, eventually, serve_cluster
+from program import JWT_KEY, OPERATOR, SECRETS, SMALL, Program, serve_cluster
 
 BINARY = Path(os.environ["USHER_BIN"])
 ADA = {"email": "ada@example.com", "password": "secret"}
@@ -81,7 +81,7 @@ class SecretFiles(unittest.TestCase):
             node.get("/api/admin/stats", OPERATOR)
             session = node.post("/api/users/signup", ADA).session
             node.get("/api/orders", session)
-            eventually("the warning", lambda: "byte order mark" in node.log())
+            node.wait_for_log("byte order mark")
         token = json.loads(base64.b64decode(session["Cookie"].split("=", 1)[1]))["jwt"]
         signed, signature = token.rsplit(".", 1)
         self.assertEqual(base64.urlsafe_b64decode(signature + "="),

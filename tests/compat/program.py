@@ -54,6 +54,10 @@ class Node:
     def log(self) -> str:
         return self.process.log()
 
+    def wait_for_log(self, text: str) -> None:
+        """The log is written in the background, so a line may follow the answer."""
+        eventually(f"{text!r} in the log", lambda: text in self.log())
+
     def call(self, method: str, path: str, body: Any = None,
              headers: dict[str, str] | None = None, expect: int | None = None) -> Answer:
         if body is not None and not isinstance(body, bytes):

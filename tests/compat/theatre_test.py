@@ -116,7 +116,7 @@ class Copies(TheatreCase):
         with serve_fixture(self.program, "theatre") as [node]:
             self.connect(node)
             self.assertEqual(self.shop.send("buyer", "GET /wallet/bought").status, 503)
-            eventually("the warning", lambda: "USHER_DATA_KEY does not decrypt" in node.log())
+            node.wait_for_log("USHER_DATA_KEY does not decrypt")
             self.assert_admits_once("guest")
 
 

@@ -179,7 +179,7 @@ class FirstRelease(ReleaseCase):
     def test_a_renamed_setting_warns_and_names_its_successor(self):
         with self.program.serve("data", {}, "--config", str(self.release / "usher.toml")) as node:
             warning = "journal.append_queue_max is deprecated; use actors.asks_in_flight_max"
-            eventually("the warning", lambda: warning in node.log())
+            node.wait_for_log(warning)
 
     def test_an_old_spelling_never_enters_a_newer_account(self):
         self.unpack("shop")
@@ -204,7 +204,7 @@ class FirstRelease(ReleaseCase):
         self.unpack("jpy")
         one, two = (SMALL | {"payments.currency": "jpy"} | own for own in cluster_settings(2))
         with self.program.serve("jpy", one), self.program.serve("empty", two) as node:
-            eventually("the refusal", lambda: "payments.hundredths" in node.log())
+            node.wait_for_log("payments.hundredths")
 
 
 def load_tests(loader, _tests, _pattern):

@@ -180,8 +180,8 @@ class Mails(ShopCase):
         self.start()
         self.assertEqual(self.mails(self.sign_up("unknown@example.com")), [])
         self.assertEqual(self.server.connections, 1)
-        self.assertNotIn("unknown@", self.node.log())
         self.node.wait_for_log("550 [address] does not exist")
+        self.assertNotIn("unknown@", self.node.log())
 
     def test_mail_waits_while_the_senders_quota_is_used_up(self):
         self.start()
@@ -320,7 +320,7 @@ class Mails(ShopCase):
         self.settings = {"mail.folder": "mail", "journal.shard_count": "4",
                          "payments.stripe_base_url": f"https://127.0.0.1:{self.server.port}"}
         self.start({}, "--production", "--config", str(ROOT / "config/production.toml"))
-        eventually("the warning", lambda: "passwords cannot be reset" in self.node.log())
+        self.node.wait_for_log("passwords cannot be reset")
         self.assertFalse(self.node.get("/api/users/password-reset").json["available"])
         self.node.post("/api/users/password-reset", {"email": "ann@example.com"}, expect=409)
 

@@ -3,21 +3,13 @@ import re
 import unittest
 from typing import Any
 
+from checksum import crc32c
 from program import OPERATOR, eventually
 from shop_case import ShopCase
 from traces import files_with
 
 QUICK_ROUNDS = {"journal.erase_delay": "100ms"}
 NAME = "zqxjkvwy"
-
-
-def crc32c(data: bytes) -> bytes:
-    crc = 0xffffffff
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82f63b78 * (crc & 1)
-    return (crc ^ 0xffffffff).to_bytes(4, "big")
 
 
 class StoredTotals(ShopCase):
@@ -64,7 +56,7 @@ class StoredTotals(ShopCase):
         self.node.process.stop()
         for file in self.folder.glob("data/totals/*.names"):
             body = file.read_bytes()[:-4].replace(NAME.encode(), NAME[::-1].encode())
-            file.write_bytes(body + crc32c(body))
+            file.write_bytes(body + crc32c(body).to_bytes(4, "big"))
         with self.assertRaisesRegex(AssertionError, "stored totals or names differ"):
             self.program.run("verify", "data")
         self.program.run("rebuild", "data")

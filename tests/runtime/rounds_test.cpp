@@ -149,7 +149,7 @@ TEST_CASE("a fence asks only the leader of its shard, which confirms only that s
   }
   std::optional<testing::BeforeUpgrade> older;
   SUBCASE("in an upgraded cluster") {}
-  SUBCASE("but an older leader gets no names") { older.emplace(); }
+  SUBCASE("but an older leader gets no names") { older.emplace(std::uint16_t{13}); }
   consensus::Operations operations;
   reader.read_all(ticket, {2});
   reader.ask(operations);

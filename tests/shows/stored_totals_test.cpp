@@ -196,8 +196,7 @@ TEST_CASE_FIXTURE(Shop,
 
 TEST_CASE_FIXTURE(Shop, "names get no checkpoint while a node can go back to release 0.4.0") {
   sell(1);
-  const testing::BeforeUpgrade before;
-  cluster_version = 13;
+  const testing::BeforeUpgrade before{13};
   CHECK(found("kim") == 1);
   save(Saving::changed);
   CHECK(fs::exists(books));

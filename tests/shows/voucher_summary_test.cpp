@@ -107,8 +107,7 @@ TEST_CASE_FIXTURE(Code, "a snapshot transfer continues from a summary") {
 
 TEST_CASE_FIXTURE(Code, "no summary is written while release 0.4.0 may read it") {
   while (state.reserved() < 20) reserve();
-  const testing::BeforeUpgrade before;
-  cluster_version = 13;
+  const testing::BeforeUpgrade before{13};
   CHECK_FALSE(audit_stream(kinds, *journal, 0, stream));  // as after an offline rebuild
   CHECK(encode_state(recovered()).front() == 1);
   CHECK(decode_state<Voucher>(encode_state(state)) == state);

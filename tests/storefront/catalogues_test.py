@@ -100,6 +100,7 @@ class Catalogues(unittest.TestCase):
             wanted |= set(re.findall(rf"ErrorCode (\w+)\{{{prefix}", header))
         for codes in self.each("codes"):
             self.assertEqual(set(codes), wanted)
+            self.assertNotRegex("".join(codes.values()), "[{}]")
 
     def test_every_code_is_one_of_the_api(self):
         described = (ROOT / "docs/openapi.yaml").read_text()

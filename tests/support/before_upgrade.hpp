@@ -1,4 +1,4 @@
-// While it lives, the process behaves like a node of a cluster that is still at version 12.
+// While it lives, the process behaves like a node of a cluster that is still at an older version.
 #pragma once
 
 #include "actors/runtime/codec/versioned.hpp"
@@ -6,7 +6,7 @@
 namespace usher::testing {
 
 struct BeforeUpgrade {
-  BeforeUpgrade() = default;
+  explicit BeforeUpgrade(std::uint16_t older = 12) : version(cluster_version.exchange(older)) {}
   BeforeUpgrade(const BeforeUpgrade&) = delete;
   BeforeUpgrade& operator=(const BeforeUpgrade&) = delete;
   ~BeforeUpgrade() {
@@ -14,7 +14,7 @@ struct BeforeUpgrade {
     newest_decoded_addition = decoded;
   }
 
-  const std::uint16_t version = cluster_version.exchange(12);
+  const std::uint16_t version;
   const std::uint16_t decoded = newest_decoded_addition.exchange(0);  // by earlier tests
 };
 

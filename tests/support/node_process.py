@@ -94,10 +94,6 @@ class NodeProcess(subprocess.Popen[bytes]):
         """The output of this run, without that of earlier runs in the same file."""
         return self.log_file.read_bytes()[self._log_start:].decode(errors="replace")
 
-    def wait_for_log(self, text: str) -> None:
-        """The log is written in the background, so a line may follow the answer."""
-        eventually(f"{text!r} in the log", lambda: text in self.log())
-
     def wait_for_port(self) -> int:
         def announcement() -> re.Match[str] | None:
             assert self.poll() is None, f"the node exited:\n{self.log()}"

@@ -190,7 +190,7 @@ TEST_CASE_FIXTURE(Limited, "each shard's mail has one sender, after a pause for 
   };
   for (std::size_t shard = 0; shard < shows.size(); ++shard)
     CHECK(senders()[shard] == std::vector{leader_of(shows[shard].slot()).number});
-  const testing::BeforeUpgrade older;
+  const testing::BeforeUpgrade older{13};
   for (const auto& nodes : senders()) CHECK(nodes == std::vector{leader_of(0).number});
 }
 

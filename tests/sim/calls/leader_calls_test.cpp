@@ -100,8 +100,7 @@ TEST_CASE_FIXTURE(Sale, "a repeated payment gets the first one, at any node") {
 }
 
 TEST_CASE_FIXTURE(Sale, "before the upgrade, the first node runs the use case") {
-  const testing::BeforeUpgrade older;
-  cluster_version = 13;
+  const testing::BeforeUpgrade older{13};
   CHECK_FALSE(at(*other).market.leaders.is_remote(shows[0].slot()));
   const OrderId id = place();
   REQUIRE(await(pay(at(*other), id)));

@@ -61,9 +61,9 @@ struct ShowCluster : ShopCluster {
     return place_order(call, {{show, {{"Floor", places}}}, hold_ms, {key, call.deadline()}});
   }
   static Task<PaymentResult> pay(const Invocation& call, const OrderId& id,
-                                 std::optional<OnceKey> key = {}, const char* token = "pm_visa") {
+                                 std::optional<OnceKey> key = {}) {
     return pay_once(
-        call, {id, call.market.ids.new_payment_id(id.slot()), token, "address", step_ms}, key);
+        call, {id, call.market.ids.new_payment_id(id.slot()), "pm_visa", "address", step_ms}, key);
   }
 
   std::vector<ShowId> shows;  // by shard
