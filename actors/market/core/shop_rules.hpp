@@ -15,6 +15,10 @@ struct ShopRules {
   bool transfer_needs_confirmation = false;
   bool sellers_need_approval = false;
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
+
+  [[nodiscard]] bool limits_holds() const {
+    return unpaid_places_max != 0 || repeated_holds_max != 0;
+  }
   bool operator==(const ShopRules&) const = default;
 };
 

@@ -124,6 +124,7 @@ class Counter {
   }
 
   void on(const CountHold& request) {
+    count_of(request.hold.holder);  // may begin a load, which must keep this hold
     counts_.add(request.hold);
     request.done(count_of(request.hold.holder));
   }

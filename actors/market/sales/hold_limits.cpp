@@ -158,8 +158,7 @@ HoldLimits::HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLi
 }
 
 bool HoldLimits::are_on(const ShopRules& rules) {
-  return (rules.unpaid_places_max != 0 || rules.repeated_holds_max != 0) &&
-         all_nodes_read_release_0_4();
+  return rules.limits_holds() && all_nodes_read_release_0_4();
 }
 
 // An order is counted before it is placed, in case this node fails, and again afterwards, in case

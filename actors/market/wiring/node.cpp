@@ -120,10 +120,9 @@ struct Node::Impl {
         tail(system, cluster_log, LogTail::Starts::without_a_shard),
         ids(queries.door(), parts.id_seed),
         password_service(queries.door(), passwords, parts.scrypt),
-        reservations(
-            system, queries, parts.live_per_buyer_max,
-            std::max(options.rules.repeated_holds_max == 0 ? 0 : options.rules.repeat_window_ms,
-                     options.hold_ms_max)),
+        reservations(system, queries, parts.live_per_buyer_max,
+                     std::max(options.rules.limits_holds() ? options.rules.repeat_window_ms : 0,
+                              options.hold_ms_max)),
         allocation(queries, parts.live_per_buyer_max, options.rules.unpaid_places_max),
         rooms(queries.door(), std::move(parts.waiting_rooms)),
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
