@@ -54,13 +54,14 @@ void MailBudget::give_back(std::string_view account_name, MailKind kind) {
   if (Counter& counter = counter_of(account_name, kind); counter.count > 0) --counter.count;
 }
 
-std::size_t MailRate::take(std::size_t wanted, TimeMs now) {
+std::size_t MailRate::take(std::size_t wanted, TimeMs now, std::size_t kept) {
   constexpr std::int64_t minute_ms = 60'000, burst_ms = 1'000;
   if (per_minute_ == 0) return wanted;
   const std::int64_t elapsed_ms = std::min(now - std::exchange(counted_at_, now), minute_ms);
   // What has accrued towards the next mail is kept, so that polling does not lower the rate.
   credit_ = std::min(credit_ + elapsed_ms * per_minute_, minute_ms - 1 + burst_ms * per_minute_);
-  const std::size_t allowed = std::min(wanted, static_cast<std::size_t>(credit_ / minute_ms));
+  const auto available = static_cast<std::size_t>(credit_ / minute_ms);
+  const std::size_t allowed = std::min(wanted, available - std::min(available, kept));
   credit_ -= static_cast<std::int64_t>(allowed) * minute_ms;
   return allowed;
 }
@@ -68,9 +69,11 @@ std::size_t MailRate::take(std::size_t wanted, TimeMs now) {
 std::size_t SharedMailRate::take(std::uint64_t sender, std::size_t wanted, TimeMs now) {
   std::erase_if(waiting_, [now](const Waiting& each) { return now - each.asked_at > turn_ms_max; });
   auto own = std::ranges::find(waiting_, sender, &Waiting::sender);
-  if (own == waiting_.end()) own = waiting_.insert(own, {sender, now});
-  own->asked_at = now;
-  const std::size_t allowed = own == waiting_.begin() ? rate_.take(wanted, now) : 0;
+  if (own == waiting_.end()) own = waiting_.insert(own, Waiting{});
+  *own = {sender, now, wanted};
+  std::size_t wanted_ahead = 0;
+  for (auto each = waiting_.begin(); each != own; ++each) wanted_ahead += each->wanted;
+  const std::size_t allowed = rate_.take(wanted, now, wanted_ahead);
   if (allowed > 0) waiting_.erase(own);
   return allowed;
 }

@@ -50,8 +50,9 @@ class MailRate {
   // 0: no limit.
   explicit MailRate(std::size_t per_minute) : per_minute_(static_cast<std::int64_t>(per_minute)) {}
 
-  // Counts and returns as many of the wanted mails as may be sent now.
-  [[nodiscard]] std::size_t take(std::size_t wanted, TimeMs now);
+  // Counts and returns as many of the wanted mails as may be sent now, after leaving room for
+  // `kept` others.
+  [[nodiscard]] std::size_t take(std::size_t wanted, TimeMs now, std::size_t kept = 0);
 
  private:
   const std::int64_t per_minute_;
@@ -74,6 +75,7 @@ class SharedMailRate {
   struct Waiting {
     std::uint64_t sender = 0;
     TimeMs asked_at = 0;
+    std::size_t wanted = 0;
   };
 
   MailRate rate_;

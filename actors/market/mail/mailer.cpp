@@ -292,7 +292,10 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
     message.pdf = std::move(pdf).value_or("");
   }
   // The steps above can take longer than a new leader waits before it sends the mail itself.
-  if (!shards_.still_has(mail.id.slot())) co_return failed_with(Failure::unavailable);
+  if (!shards_.still_has(mail.id.slot())) {
+    co_await attempt(on_loop(MailLimits::give_back(call_, budgeted)));
+    co_return failed_with(Failure::unavailable);
+  }
   if (!error) error = co_await deliver(std::move(message));
   if (!error) co_return finished(MailOutcome::sent);
   if (error->is_permanent) {

@@ -15,9 +15,9 @@ using namespace usher;
 using namespace usher::sim;
 
 struct Limited : ShowCluster {
-  explicit Limited(Seed seed = 1) : ShowCluster(seed) {
+  explicit Limited(Seed seed = 1, std::size_t repeated_holds_max = 3) : ShowCluster(seed) {
     options.rules.unpaid_places_max = 6;
-    options.rules.repeated_holds_max = 3;
+    options.rules.repeated_holds_max = repeated_holds_max;
     options.stalled_append_ms = 1'000;
     live_per_buyer_max = 2;
     mail_limits = {.per_address_max = 2, .per_minute_max = 600};
@@ -94,6 +94,17 @@ TEST_CASE_FIXTURE(Limited, "an offer from a waiting list counts, although nobody
   maybe_replace_home();
   cancel(all, rival);
   CHECK(tries(1, 1) == "too_many_unpaid_places");
+}
+
+TEST_CASE("an offer still counts hours later at a new home, also without a limit on repeats") {
+  Limited shop{1, /*repeated_holds_max=*/0};
+  const UserId rival{"rival"};
+  const OrderId all = shop.hold(0, 6, rival);
+  REQUIRE(shop.await(join_waiting_list(shop.anywhere(), shop.shows[0], "Floor", 6, "")));
+  shop.cancel(all, rival);
+  for (const auto& member : shop.members) member->world.jump(7'200'000);
+  shop.replace_home();
+  CHECK(shop.tries(1, 1) == "too_many_unpaid_places");
 }
 
 TEST_CASE_FIXTURE(Limited, "live reservations of standalone tickets count across shards") {
@@ -174,6 +185,14 @@ TEST_CASE("a sender that has stopped asking loses its turn") {
   CHECK(rate.take(2, 5, 0) == 0);
   CHECK(rate.take(1, 1, SharedMailRate::turn_ms_max) == 0);
   CHECK(rate.take(1, 1, SharedMailRate::turn_ms_max + 1) == 1);
+}
+
+TEST_CASE("a sender uses the part of the rate that those ahead of it do not want") {
+  SharedMailRate rate{6'000};
+  CHECK(rate.take(1, 200, 0) == 100);
+  CHECK(rate.take(2, 30, 0) == 0);
+  CHECK(rate.take(1, 200, 1'000) == 70);
+  CHECK(rate.take(2, 30, 1'000) == 30);
 }
 
 TEST_CASE_FIXTURE(Limited, "each shard's mail has one sender, after a pause for the previous one") {
