@@ -39,6 +39,9 @@ ShapedText shape(cairo_t* page, const std::string& text, Box box, Style style) {
   pango_layout_set_wrap(layout.get(), PANGO_WRAP_WORD_CHAR);
   const Owned<PangoAttrList, pango_attr_list_unref> attributes{pango_attr_list_new()};
   pango_attr_list_insert(attributes.get(), pango_attr_insert_hyphens_new(FALSE));
+  // A ligature, such as the "ff" in a ticket's id, makes cairo embed the font a second time.
+  if (text.find_first_not_of("0123456789abcdef") == std::string::npos)
+    pango_attr_list_insert(attributes.get(), pango_attr_font_features_new("liga=0"));
   pango_layout_set_attributes(layout.get(), attributes.get());
   pango_layout_set_text(layout.get(), text.c_str(), -1);  // never as markup
   int height = 0;

@@ -28,11 +28,14 @@ Image mask_of(const QRcode& qr) {
   Image mask{cairo_image_surface_create(CAIRO_FORMAT_A1, size, size)};
   unsigned char* line = cairo_image_surface_get_data(mask.get());
   if (!line) return {};
-  for (int y = 0; y < size; ++y, line += cairo_image_surface_get_stride(mask.get()))
+  const std::ptrdiff_t stride = cairo_image_surface_get_stride(mask.get());
+  for (int y = 0; y < qr.width; ++y, line += module_pixels * stride) {
     for (int x = 0; x < qr.width; ++x)
-      line[x / modules_per_byte] |=
-          static_cast<unsigned char>((qr.data[y / module_pixels * qr.width + x] & 1) * dark
-                                     << x % modules_per_byte * module_pixels);
+      line[x / modules_per_byte] |= static_cast<unsigned char>(
+          (qr.data[y * qr.width + x] & 1) * dark << x % modules_per_byte * module_pixels);
+    for (int copy = 1; copy < module_pixels; ++copy)
+      std::copy_n(line, stride, line + copy * stride);
+  }
   cairo_surface_mark_dirty(mask.get());
   return mask;
 }
