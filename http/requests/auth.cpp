@@ -81,7 +81,7 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
   // A third dot would be part of the signature, where it is no digit.
   const auto mac = from_base64(token.substr(second + 1));
   const auto is_signed_with = [&](std::string_view key) {
-    const auto expected = hmac_with_kept_key(key, token.substr(0, second));
+    const auto expected = hmac_of(key, token.substr(0, second));
     return mac && !expected.empty() && equal_in_constant_time(*mac, expected);
   };
   if (!is_signed_with(options.key) && !is_signed_with(with_bom_toggled(options.key)))

@@ -285,8 +285,13 @@ TEST_CASE("a signature is made with its own key, whichever was used before") {
       {"one", "8361ae6a6be19a7c23550dc19cbe22f156ba21344e7c1685ee88fb86561b1d4c"},
       {"two", "032c8c2a5811110d4cf0f8ab699a899b4b6c5e016632e7831369c9e4081baae7"},
       {{}, "0611b704abab473f956257a09cc2fc2c867211d077bdffc5a91bd8a5047826ff"}};
-  for (const auto& [key, signature] : signatures)
-    for (int again = 0; again < 2; ++again) CHECK(to_hex(hmac_of(key, "text")) == signature);
+  // A thread keeps some keys prepared, and the others push them out.
+  for (int others = 0; others < 20; ++others) {
+    for (int other = 0; other < others; ++other)
+      REQUIRE(hmac_of(std::to_string(100 + other), "text").size() == 32);
+    for (const auto& [key, signature] : signatures)
+      for (int again = 0; again < 2; ++again) CHECK(to_hex(hmac_of(key, "text")) == signature);
+  }
 }
 
 TEST_CASE("an attempt is signed over its time and body, with each secret") {

@@ -1,9 +1,11 @@
 #include "actors/market/core/sealing.hpp"
 
 #include <openssl/core_names.h>
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 
+#include <algorithm>
 #include <array>
 #include <memory>
 
@@ -41,6 +43,12 @@ MacContext new_hmac() {
   return made;
 }
 
+// OpenSSL would look it up for each use. Never freed, like the HMAC.
+const EVP_CIPHER* aes_gcm() {
+  static const EVP_CIPHER* const cipher = EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr);
+  return cipher;
+}
+
 // A key whose data is null means the context's last key. Empty on failure.
 std::string mac_with(MacContext& context, std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
@@ -56,17 +64,25 @@ std::string mac_with(MacContext& context, std::string_view key, std::string_view
 
 }  // namespace
 
+// Preparing a key takes as long as signing a token, so each thread keeps its last few.
 std::string hmac_of(std::string_view key, std::string_view text) {
-  thread_local MacContext context;  // making one takes longer than a token's signature
-  return mac_with(context, key.empty() ? "" : key, text);
-}
-
-std::string hmac_with_kept_key(std::string_view key, std::string_view text) {
-  if (key.empty()) return hmac_of(key, text);
-  thread_local MacContext context;
-  thread_local std::string kept;
-  std::string mac = mac_with(context, key == kept ? std::string_view{} : key, text);
-  kept = mac.empty() ? "" : key;
+  struct Prepared {
+    std::string key;  // empty: none
+    MacContext context;
+  };
+  constexpr std::size_t kept_keys = 8, kept_key_bytes_max = 256;
+  thread_local std::array<Prepared, kept_keys> kept;
+  const auto found = std::ranges::find_if(kept, [key](const Prepared& each) {
+    return !key.empty() && each.key.size() == key.size() &&
+           CRYPTO_memcmp(each.key.data(), key.data(), key.size()) == 0;
+  });
+  const bool is_kept = found != kept.end();
+  const auto used = is_kept ? found : kept.end() - 1;
+  std::rotate(kept.begin(), used, used + 1);
+  Prepared& own = kept.front();
+  const std::string_view new_key = key.empty() ? "" : key;
+  std::string mac = mac_with(own.context, is_kept ? std::string_view{} : new_key, text);
+  own.key = mac.empty() || key.size() > kept_key_bytes_max ? "" : key;
   return mac;
 }
 
@@ -80,8 +96,7 @@ std::string seal(std::string_view key, std::string_view secret) {
   const Context context{EVP_CIPHER_CTX_new()};
   const bool is_done =
       context && !own_key.empty() && RAND_bytes(nonce, nonce_bytes) == 1 &&
-      EVP_EncryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, bytes_of(own_key), nonce) ==
-          1 &&
+      EVP_EncryptInit_ex(context.get(), aes_gcm(), nullptr, bytes_of(own_key), nonce) == 1 &&
       EVP_EncryptUpdate(context.get(), tag + tag_bytes, &size, bytes_of(secret),
                         static_cast<int>(secret.size())) == 1 &&
       EVP_EncryptFinal_ex(context.get(), tag + tag_bytes + size, &size) == 1 &&
@@ -99,8 +114,8 @@ static std::optional<std::string> unseal_exactly(std::string_view key, std::stri
   const Context context{EVP_CIPHER_CTX_new()};
   const bool is_done =
       context && !own_key.empty() &&
-      EVP_DecryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, bytes_of(own_key),
-                         bytes_of(sealed)) == 1 &&
+      EVP_DecryptInit_ex(context.get(), aes_gcm(), nullptr, bytes_of(own_key), bytes_of(sealed)) ==
+          1 &&
       EVP_DecryptUpdate(context.get(), bytes_of(secret), &size, bytes_of(text),
                         static_cast<int>(text.size())) == 1 &&
       EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_SET_TAG, tag_bytes, bytes_of(tag)) == 1 &&

@@ -18,9 +18,6 @@ namespace usher {
 
 // HMAC-SHA256.
 [[nodiscard]] std::string hmac_of(std::string_view key, std::string_view text);
-// The same, but a thread prepares the key only when it differs from its last one. That comparison
-// does not take constant time, so no client may choose the key.
-[[nodiscard]] std::string hmac_with_kept_key(std::string_view key, std::string_view text);
 
 // The id of something that its owner and its name identify. Stored: never change it.
 template <class AnId>
