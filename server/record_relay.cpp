@@ -21,6 +21,27 @@ bool is_takedown(const Record& record) {
 
 }  // namespace
 
+// The node that began such a payment counts it towards the limit on declines until it hears of the
+// end. Of any other payment, it has the outcome from its own request.
+bool RecordRelay::pays_after_challenge(const Record& record) {
+  const auto type = static_cast<RecordType>(record.type);
+  if (type != RecordType::order_intent_changed && type != RecordType::order_paid &&
+      type != RecordType::order_payment_declined)
+    return false;
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  if (!event) return false;
+  const std::lock_guard lock{mutex_};
+  if (const auto* changed = std::get_if<Order::IntentChanged>(&*event);
+      changed && changed->intent.phase == Intent::Phase::challenged) {
+    if (challenges_.size() == challenges_max) challenges_.erase(challenges_.begin());
+    challenges_.insert(changed->payment);
+  }
+  if (const auto* declined = std::get_if<Order::PaymentDeclined>(&*event))
+    challenges_.erase(declined->payment);
+  const auto* paid = std::get_if<Order::Paid>(&*event);
+  return paid && challenges_.erase(paid->payment) > 0;
+}
+
 void RecordRelay::offer(const Runtime& runtime, const std::vector<FeedRecord>& records) {
   if (!runtime.directory.is_placed()) return;
   bool has_urgent = false;
@@ -31,8 +52,8 @@ void RecordRelay::offer(const Runtime& runtime, const std::vector<FeedRecord>& r
     // Every replica sends these, so that they survive the loss of the leader.
     const bool is_urgent = sign_out_in(each) || revocation_in(each) || is_takedown(record) ||
                            type == RecordType::order_payment_declined;
-    if (!is_urgent &&
-        (type != RecordType::order_paid || runtime.leaders[record.shard] != runtime.cluster.self))
+    const bool is_awaited = pays_after_challenge(record);
+    if (!is_urgent && (!is_awaited || runtime.leaders[record.shard] != runtime.cluster.self))
       continue;
     has_urgent = has_urgent || is_urgent;
     ByteWriter out;

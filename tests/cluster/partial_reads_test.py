@@ -129,7 +129,8 @@ class Shop(PlacementCase):
         self.switch_from_all_and_drain_a_node()
         for check in (self.feed, self.buyer_limit, self.lists, self.idempotent_retries,
                       self.subscriptions, self.sign_out_and_revocation, self.decline_limit,
-                      self.show_code_and_mail, self.takedown, self.unreachable_shard):
+                      self.passed_challenges, self.show_code_and_mail, self.takedown,
+                      self.unreachable_shard):
             with self.subTest(check.__name__):
                 check()
 
@@ -297,6 +298,17 @@ class Shop(PlacementCase):
             self.assertIn(pay(self.all[0], order), (400, 402))
         for node in self.all:  # another buyer's order adds no decline of its own
             eventually(lambda: pay(node, self.orders[1]) == 429)
+
+    def passed_challenges(self):
+        """Open challenges count as declines at the node that began them, which has no replica."""
+        empty = self.all[5]
+        for _ in range(3):
+            order = empty.create("/api/orders", {"ticketId": empty.offer()}, "careful")
+            body = {"orderId": order, "token": "tok_threeDSecure2Required"}
+            eventually(lambda: empty.ask("POST", "/api/payments", body, "careful")[0] == 202)
+            status, sale, _ = empty.ask("POST", f"/api/orders/{order}/payment/sync",
+                                        {"challenge": "pass"}, "careful")
+            self.assertEqual(status, 200, sale)
 
     def show_code_and_mail(self):
         empty = self.all[5]
