@@ -66,8 +66,10 @@ Reply page_with_state(Context& context, const Request& request, const std::strin
   // asks by itself.
   if (context.requests.refuse(request.client, context.market.now())) co_return response;
   const auto at = response.body.find(placeholder);
+  const auto show = co_await show_of_page(context, request);
+  const PageShow* page_show = show ? &*show : nullptr;
   if (at != std::string::npos) {
-    const std::string state = co_await page_state(context, request);
+    const std::string state = co_await page_state(context, request, page_show);
     std::string block{state_begin};
     block.append(state).append(state_end);
     if (!request.query_param("q") && !request.query_param("from"))
@@ -77,7 +79,7 @@ Reply page_with_state(Context& context, const Request& request, const std::strin
   const auto begin = response.body.find(head_begin);
   const auto end = response.body.find(head_end);
   if (begin < end && end < at) {  // before the state, so the places are still right
-    const std::string head = co_await page_head(context, request);
+    const std::string head = co_await page_head(context, request, page_show);
     response.body.replace(begin, end + head_end.size() - begin, head);
   }
   co_return response;
@@ -129,7 +131,8 @@ const std::vector<std::string>& page_paths() {
   return paths;
 }
 
-RouteTask<std::string> page_state(Context& context, const Request& request) {
+RouteTask<std::string> page_state(Context& context, const Request& request,
+                                  const PageShow* page_show) {
   Request asked;  // what the page goes on with
   asked.query = {{"sort", "-created"}};
   const auto page = co_await first_tickets(context, request);
@@ -137,7 +140,7 @@ RouteTask<std::string> page_state(Context& context, const Request& request) {
   // When nobody knows who asks, the page says nothing of it, and finds out with its first request.
   const auto session = co_await attempt(current_session(context, request));
 
-  const auto shows = co_await first_shows(context, request);
+  const auto shows = co_await first_shows(context, request, page_show);
   const auto brand = co_await attempt(context.market.identity.brand(context.call_by({})));
 
   const auto scope = scope_of(context.history(), asked, "/api/tickets");

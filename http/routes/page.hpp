@@ -14,6 +14,8 @@
 
 namespace usher::http {
 
+struct PageShow;
+
 // Reads the page into memory. Null: an empty folder name, or a folder without a page. The error: a
 // folder whose files can't be served. `card_form`: the page shows Stripe's.
 [[nodiscard]] tl::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(
@@ -30,6 +32,7 @@ namespace usher::http {
 // first view needs no request: {"currentUser","tickets":{"rows","next"}|null,"config",
 // "serverTime"} (docs/openapi.yaml: InitialState). `tickets` is null on pages that do not list
 // them, and when they could not be read: the page asks by itself.
-RouteTask<std::string> page_state(Context& context, const Request& request);
+RouteTask<std::string> page_state(Context& context, const Request& request,
+                                  const PageShow* page_show = nullptr);
 
 }  // namespace usher::http

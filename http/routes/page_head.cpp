@@ -97,10 +97,11 @@ std::string origin_of(const Context& context, const Request& request) {
   return (request.secure ? "https://" : "http://") + std::string{host};
 }
 
-RouteTask<std::string> page_head(Context& context, const Request& request) {
+RouteTask<std::string> page_head(Context& context, const Request& request,
+                                 const PageShow* page_show) {
   const auto brand = co_await context.market.identity.brand(context.call_by({}));
   const std::string shop = shop_name(*brand);
-  const auto show = co_await show_head(context, request);
+  const auto show = co_await show_head(context, request, page_show);
   if (show) {
     About about_show{shortened(show->title), show->description};
     if (!show->picture.empty()) about_show.picture = show->picture;

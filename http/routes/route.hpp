@@ -1,7 +1,7 @@
 // The declaration of a route: its handler, and what is read from the request before that runs.
 //
-//   Reply get_order(Context&, const Request&, const Session& session, const OrderId& id);
-//   routes.on("GET", "/api/orders/:id", {get_order, user_or_guest, path_id<OrderId>});
+//   Reply list_orders(Context&, const Request&, const Session& session, const Paging& paging);
+//   routes.on("GET", "/api/orders", {list_orders, signed_in, Paged{}});
 //
 // An input is a function of the context and the request that gives a task or a tl::expected. The
 // inputs are read in their order, so the first one that fails decides the response. Their values

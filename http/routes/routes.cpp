@@ -224,7 +224,7 @@ bool is_upload(const Context& context, std::string_view method, std::string_view
   head.method = method;
   head.path = target.substr(0, target.find('?'));
   return context.uploads.match(head).handler &&
-         (head.path_params.empty() || ShowId::parse(head.path_param("id")));
+         (head.path_param("id").empty() || ShowId::parse(head.path_param("id")));
 }
 
 void finish_refusal(const Context& context, const Request& request, Response& response) {

@@ -9,11 +9,11 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "actors/market/sales/buyer_calls.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/inputs.hpp"
 #include "http/routes/partial_node.hpp"
 
 namespace usher::http {
@@ -83,19 +83,45 @@ bool bears(const Request& request, TokenKind kind) {
   return has_kind(bearer_token(request).value_or(""), kind);
 }
 
-RouteTask<Session> guest_session(Context& context, const Request& request) {
-  const auto link =
-      co_await read_guest_token(context.call_by({}), std::string{bearer_token(request).value()});
-  const auto order = co_await current_order(context.call_by({}), link.id);
-  const Order::State& state = *order.state;
+Task<SignedId> guest_link(Context& context, const Request& request) {
+  return read_guest_token(context.call_by({}), std::string{bearer_token(request).value()});
+}
+
+tl::expected<Session, Response> session_of_link(const SignedId& link, const Order::State& state) {
   // An order that a restore has lost does not know its link, and has no tickets to protect.
   if (!state.is_lost && (!state.guest || state.guest->link_at != link.epoch))
-    co_return tl::unexpected{not_authorized()};
+    return tl::unexpected{not_authorized()};
   if (state.buyer != guest_of(link.id))
-    co_return tl::unexpected{
+    return tl::unexpected{
         error_response(401, code::order_has_account,
                        phrase("This order was added to an account. Sign in to see it"))};
-  co_return Session{state.buyer, std::nullopt, std::nullopt};
+  return Session{state.buyer, std::nullopt, std::nullopt};
+}
+
+RouteTask<Session> guest_session(Context& context, const Request& request) {
+  const auto link = co_await guest_link(context, request);
+  const auto order = co_await current_order(context.call_by({}), link.id);
+  co_return session_of_link(link, *order.state);
+}
+
+const Order::State& order_in(const Seen<Order>& order) { return *order.state; }
+const Order::State& order_in(const OrderWithTickets& found) { return *found.order.state; }
+
+template <class T>
+RouteTask<RequestedOrder<T>> read_requested(Context& context, const Request& request,
+                                            Task<T> (*read)(Invocation, OrderId)) {
+  if (bears(request, TokenKind::guest)) {
+    const auto link = co_await guest_link(context, request);
+    if (path_id<OrderId>(context, request) == link.id) {
+      auto found = co_await read(context.call_by({}), link.id);
+      auto guest = co_await session_of_link(link, order_in(found));
+      co_return RequestedOrder<T>{std::move(guest.user), link.id, std::move(found)};
+    }
+  }
+  auto session = co_await user_or_guest(context, request);
+  const auto id = co_await path_id<OrderId>(context, request);
+  auto found = co_await read(context.call_by({}), id);
+  co_return RequestedOrder<T>{std::move(session.user), id, std::move(found)};
 }
 
 RouteTask<Session> visitor_session(Context& context, const Request& request) {
@@ -145,6 +171,15 @@ RouteTask<Session> signed_in(Context& context, const Request& request) {
 RouteTask<Session> user_or_guest(Context& context, const Request& request) {
   return bears(request, TokenKind::guest) ? guest_session(context, request)
                                           : signed_in(context, request);
+}
+
+RouteTask<RequestedOrder<Seen<Order>>> requested_order(Context& context, const Request& request) {
+  return read_requested(context, request, current_order);
+}
+
+RouteTask<RequestedOrder<OrderWithTickets>> requested_tickets(Context& context,
+                                                              const Request& request) {
+  return read_requested(context, request, order_with_tickets);
 }
 
 RouteTask<Session> user_or_visitor(Context& context, const Request& request) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::http {
@@ -19,6 +20,17 @@ RouteTask<Session> signed_in(Context& context, const Request& request);
 // Like signed_in(), or the guest whose order's token is the bearer token. A guest owns that order
 // and nothing else.
 RouteTask<Session> user_or_guest(Context& context, const Request& request);
+// Like user_or_guest(), and then reads the order in the path, which may be somebody else's. One
+// read serves both the check of a guest's link and the route.
+template <class T>
+struct RequestedOrder {
+  UserId user;
+  OrderId id;
+  T found;
+};
+RouteTask<RequestedOrder<Seen<Order>>> requested_order(Context& context, const Request& request);
+RouteTask<RequestedOrder<OrderWithTickets>> requested_tickets(Context& context,
+                                                              const Request& request);
 // Like signed_in(), or a visitor's token.
 RouteTask<Session> user_or_visitor(Context& context, const Request& request);
 inline constexpr DurationMs visitor_token_ms = DurationMs{2} * 86'400'000;

@@ -87,7 +87,12 @@ class Service final : public AdmissionService {
       : market_(market), queries_(queries), lists_(queries, readers), keys_(keys) {}
 
   Task<std::vector<Pass>> passes_of(OrderId id, UserId user, TimeMs deadline) override {
-    const auto found = co_await order_with_tickets(Invocation::until(market_, deadline), id);
+    auto found = co_await order_with_tickets(Invocation::until(market_, deadline), id);
+    co_return co_await passes_of(id, std::move(found), std::move(user), deadline);
+  }
+
+  Task<std::vector<Pass>> passes_of(OrderId id, OrderWithTickets found, UserId user,
+                                    TimeMs deadline) override {
     const Seen<Order>& order = found.order;
     if (order.state->status != Order::Status::complete) {
       if (!may(user, Action::view_order, order.state->buyer))

@@ -15,6 +15,7 @@ namespace usher {
 
 class ListReaders;
 class RemoteQueries;
+struct OrderWithTickets;
 
 // A sold ticket as one user may see it.
 struct Pass {
@@ -48,6 +49,9 @@ class AdmissionService {
 
   // For its buyer, all tickets of a complete order. For others, those that they hold, or not_owner.
   virtual Task<std::vector<Pass>> passes_of(OrderId order, UserId user, TimeMs deadline) = 0;
+  // The same for an order that has just been read.
+  virtual Task<std::vector<Pass>> passes_of(OrderId order, OrderWithTickets found, UserId user,
+                                            TimeMs deadline) = 0;
   // not_owner unless the user is the last holder.
   virtual Task<Pass> pass_of(TicketId ticket, UserId user, TimeMs deadline) = 0;
   // Removes the codes of transferred tickets if ShopRules::transfer_needs_confirmation is set and

@@ -35,11 +35,15 @@ Task<OrderSale> view_sale(Invocation call, OrderId id) {
   co_return sale;
 }
 
+Answered<Seen<Order>> own_order(const Principal& caller, Seen<Order> order) {
+  if (!may(caller, Action::view_order, order.state->buyer))
+    return rejected_as(Rejection::not_owner);
+  return order;
+}
+
 Task<Seen<Order>> read_own_order(Invocation call, OrderId id) {
   auto order = co_await current_order(call, id);
-  if (!may(call.caller, Action::view_order, order.state->buyer))
-    co_return rejected_as(Rejection::not_owner);
-  co_return order;
+  co_return own_order(call.caller, std::move(order));
 }
 
 Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version) {

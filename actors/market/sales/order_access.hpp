@@ -24,6 +24,8 @@ struct OrderSale {
 Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline);
 // For the buyer, the seller and the operator.
 Task<OrderSale> view_sale(Invocation call, OrderId id);
+// Rejected as not_owner unless the caller may see it as its buyer.
+[[nodiscard]] Answered<Seen<Order>> own_order(const Principal& caller, Seen<Order> order);
 Task<Seen<Order>> read_own_order(Invocation call, OrderId id);
 // Cancels a buyer's unpaid order, for the seller or the operator. Rejections: as Order::Cancel.
 Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version = {});

@@ -46,8 +46,9 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
 }
 
 // GET /api/orders/:id/tickets  ->  200 | 401 | 404 | 503
-Reply list_of_order(Context& context, const Request&, const Session& session, const OrderId& id) {
-  auto passes = co_await context.market.admission.passes_of(id, session.user, context.deadline());
+Reply list_of_order(Context& context, const Request&, RequestedOrder<OrderWithTickets>& order) {
+  auto passes = co_await context.market.admission.passes_of(order.id, std::move(order.found),
+                                                            order.user, context.deadline());
   co_return co_await render(context, std::move(passes), Shape::list);
 }
 
@@ -236,9 +237,7 @@ Reply put_cap(Context& context, const Request& request, const JsonValue& body,
 
 void add_pass_routes(Routes& routes) {
   const Repeats as_held_now = replayed_by(std::bind_front(pass_routes::replay_pass, std::nullopt));
-  routes
-      .on("GET", "/api/orders/:id/tickets",
-          {pass_routes::list_of_order, user_or_guest, path_id<OrderId>})
+  routes.on("GET", "/api/orders/:id/tickets", {pass_routes::list_of_order, requested_tickets})
       .on("GET", "/api/wallet/:id", {pass_routes::list_wallet, signed_in, PartialAllowed{}})
       .on("GET", "/api/tickets/:id/code", {pass_routes::get_code, pass_routes::holding_of})
       .on("POST", "/api/tickets/:id/code", {pass_routes::replace_code, pass_routes::holding_of},

@@ -98,9 +98,9 @@ Reply post_order(Context& context, const Request& request, const JsonValue& body
 }
 
 // GET /api/orders/:id  ->  200 | 401 | 404 | 503
-Reply get_order(Context& context, const Request&, const Session& session, const OrderId& id) {
-  const auto order = co_await read_own_order(context.call_by(session.user), id);
-  co_return co_await order_response(context, 200, id, order);
+Reply get_order(Context& context, const Request&, const RequestedOrder<Seen<Order>>& order) {
+  co_await own_order(order.user, order.found);
+  co_return co_await order_response(context, 200, order.id, order.found);
 }
 
 // GET /api/orders/:id/history?limit&after  ->  200 | 400 | 401 | 404 | 503
@@ -160,7 +160,7 @@ Reply delete_order(Context& context, const Request&, const Session& session,
 void add_order_routes(Routes& routes) {
   routes.on("GET", "/api/orders", {list_orders, signed_in, Paged{.may_be_partial = true}})
       .on("POST", "/api/orders", {post_order, json_body, signed_in}, claims_key)
-      .on("GET", "/api/orders/:id", {get_order, user_or_guest, path_id<OrderId>})
+      .on("GET", "/api/orders/:id", {get_order, requested_order})
       .on("DELETE", "/api/orders/:id",
           {delete_order, user_or_guest, write_conditions, path_id<OrderId>}, Conditions::judged)
       .on("GET", "/api/orders/:id/history",

@@ -155,7 +155,7 @@ Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,
   const auto found = co_await show_on_sale(call, id, /*with_seats=*/true);
   const Show::State& show = *found.show.state;
   if (!show.was_published || show.is_taken_down) co_return rejected_as(Rejection::not_found);
-  if (!found.availability) co_return failed_with(Failure::unavailable);
+  if (!found.availability) co_return failed_with(found.failure.value_or(Failure::unavailable));
   const ShowView view{id, show, &*found.availability, currency, call.market.now()};
   co_return std::make_shared<const AvailabilityUpdates>(view, previous.get());
 }

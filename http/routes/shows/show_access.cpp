@@ -5,7 +5,6 @@
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
-#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/inputs.hpp"
@@ -171,9 +170,14 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
 
 Reply get_show(Context& context, const Request& request) {
   const auto id = co_await path_id<ShowId>(context, request);
-  const auto found = co_await show_on_sale(context.call_by({}), id);
+  auto found = co_await show_on_sale(context.call_by({}), id);
+  co_return co_await show_as_read(context, request, id, std::move(found));
+}
+
+Reply show_as_read(Context& context, const Request& request, ShowId id, ShowOnSale found) {
   const FoundShow show{id, found.show.state};
   co_await show_access::if_visible(context, request, show);
+  if (found.failure) co_return problem(failed_with(*found.failure).value());
   if (found.availability)
     co_return co_await show_access::render(context, request, show, &*found.availability, 200,
                                            nullptr);

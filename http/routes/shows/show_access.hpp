@@ -5,6 +5,7 @@
 #include <string>
 #include <tl/expected.hpp>
 
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/plan_transfer.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "http/routes/context.hpp"
@@ -68,6 +69,8 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
                     const Voucher::State* code = nullptr);
 // GET /api/shows/:id, which also answers repeated writes.
 Reply get_show(Context& context, const Request& request);
+// The same for a show that has just been read.
+Reply show_as_read(Context& context, const Request& request, ShowId id, ShowOnSale found);
 // Empty if the request names no usable host.
 [[nodiscard]] std::string show_page_url(const Context& context, const Request& request,
                                         const ShowId& id);

@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
@@ -21,10 +20,13 @@ std::optional<ShowId> id_under(std::string_view prefix, const Request& request) 
 }
 
 // What the API would answer to this visitor, or empty.
-RouteTask<std::string> json_from(PlanOwner owner, Context& context, Request request, ShowId id) {
+RouteTask<std::string> json_for(Context& context, Request request, ShowId id,
+                                const ShowOnSale* show = nullptr) {
   request.method = "GET";
   request.path_params.assign(1, {"id", id.hex()});
-  Response response = co_await response_of(owner.get(context, request));
+  auto reply =
+      show ? show_as_read(context, request, id, *show) : of_production.get(context, request);
+  Response response = co_await response_of(std::move(reply));
   if (response.status != 200) response.body.clear();
   co_return std::move(response.body);
 }
@@ -40,37 +42,44 @@ ShowHead head_in(const std::string& production_json) {
 }  // namespace
 }  // namespace show_pages
 
-RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request) {
-  if (const auto production = show_pages::id_under("productions/", request)) {
-    const Request anonymous{};
-    const std::string json =
-        co_await show_pages::json_from(of_production, context, anonymous, *production);
-    if (!json.empty()) co_return show_pages::head_in(json);
-  }
+RouteTask<std::optional<PageShow>> show_of_page(Context& context, const Request& request) {
   const auto id = show_pages::id_under("shows/", request);
   if (!id) co_return std::nullopt;
-  const auto found = co_await attempt(show_on_sale(context.call_by({}), *id));
+  auto found = co_await attempt(show_on_sale(context.call_by({}), *id));
   if (!found) co_return std::nullopt;
-  const FoundShow show{*id, found->show.state};
+  co_return PageShow{*id, *std::move(found)};
+}
+
+RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request,
+                                             const PageShow* page_show) {
+  if (const auto production = show_pages::id_under("productions/", request)) {
+    const Request anonymous{};
+    const std::string json = co_await show_pages::json_for(context, anonymous, *production);
+    if (!json.empty()) co_return show_pages::head_in(json);
+  }
+  if (!page_show) co_return std::nullopt;
+  const ShowOnSale& found = page_show->found;
+  const FoundShow show{page_show->id, found.show.state};
   if (!show.state->was_published || show.state->is_taken_down) co_return std::nullopt;
 
-  const ShowView view = show.view(context, found->availability ? &*found->availability : nullptr);
+  const ShowView view = show.view(context, found.availability ? &*found.availability : nullptr);
   const std::string schema = show_schema_json(view, origin_of(context, request));
   const Show::Details& details = show.state->details;
-  const std::string picture = details.picture ? picture_path(*id, *details.picture) : "";
+  const std::string picture = details.picture ? picture_path(show.id, *details.picture) : "";
   co_return ShowHead{
       details.title, details.venue + ", " + readable_time(details.starts_at, details.time_zone),
       picture, "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>"};
 }
 
-RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request) {
-  const auto show = show_pages::id_under("shows/", request);
-  const auto id = show ? show : show_pages::id_under("productions/", request);
+RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request,
+                                                 const PageShow* page_show) {
   FirstShows first;
-  if (id) {
-    first.name = show ? "show" : "production";
-    const PlanOwner& owner = show ? of_show : of_production;
-    first.json = co_await show_pages::json_from(owner, context, request, *id);
+  if (page_show) {
+    first.name = "show";
+    first.json = co_await show_pages::json_for(context, request, page_show->id, &page_show->found);
+  } else if (const auto production = show_pages::id_under("productions/", request)) {
+    first.name = "production";
+    first.json = co_await show_pages::json_for(context, request, *production);
   } else if (is_front_page(request)) {
     first.name = "shows";
     first.json = co_await first_posters_json(context, request);

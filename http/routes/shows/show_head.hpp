@@ -4,9 +4,18 @@
 #include <optional>
 #include <string>
 
+#include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::http {
+
+// The show of a page, which its head and its initial state share.
+struct PageShow {
+  ShowId id;
+  ShowOnSale found;
+};
+// nullopt unless the path is /shows/:id, and that can be read now.
+RouteTask<std::optional<PageShow>> show_of_page(Context& context, const Request& request);
 
 struct ShowHead {
   std::string title;
@@ -15,9 +24,10 @@ struct ShowHead {
   std::string script;   // an HTML element with schema.org data, or empty
 };
 
-// nullopt unless the path is /shows/:id or /productions/:id, and that is public and can be read
-// now.
-RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request);
+// nullopt unless the page has a public show, or the path is /productions/:id, and that is public
+// and can be read now.
+RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& request,
+                                             const PageShow* page_show);
 
 // Whether the request is for the page that lists the shows and the tickets for sale.
 [[nodiscard]] inline bool is_front_page(const Request& request) {
@@ -30,6 +40,7 @@ struct FirstShows {
   std::string json;
 };
 // nullopt if this page has none, or they cannot be read now.
-RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request);
+RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request,
+                                                 const PageShow* page_show);
 
 }  // namespace usher::http

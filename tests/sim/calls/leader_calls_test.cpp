@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <set>
+
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/recent_shows.hpp"
@@ -89,6 +91,22 @@ TEST_CASE_FIXTURE(Sale, "an order and its tickets are read behind one barrier") 
   pass(500);
   CHECK(cost(&Gauges::read_rounds, order_with_tickets(at(*other), id)) == 1);
   CHECK(await(order_with_tickets(at(*other), id)).value().tickets.size() == 4);
+}
+
+TEST_CASE_FIXTURE(Sale, "a show comes with the reason why its free places are missing") {
+  std::set<std::optional<Failure>> reasons;
+  for (std::size_t turns = 0; turns < 20; ++turns) {
+    const auto found = await<ShowOnSale>([&](Callback<ShowOnSale> done) {
+      show_on_sale(at(*leader), shows[0]).start(std::move(done));
+      for (std::size_t turn = 0; turn < turns; ++turn) run(1);
+      for (const auto& member : members) member->world.jump(step_ms + 1);
+    });
+    if (!found) continue;
+    CHECK(found->availability.has_value() != found->failure.has_value());
+    reasons.insert(found->failure);
+  }
+  CHECK(reasons.contains(Failure::timed_out));
+  CHECK_FALSE(reasons.contains(Failure::unavailable));
 }
 
 TEST_CASE_FIXTURE(Sale, "a repeated payment gets the first one, at any node") {

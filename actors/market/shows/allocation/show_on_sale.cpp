@@ -1,5 +1,6 @@
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/market/core/leader_calls.hpp"
@@ -7,6 +8,12 @@
 #include "actors/market/shows/show_service.hpp"
 
 namespace usher {
+
+static void put(ByteWriter& out, Failure failure) { out.u8(static_cast<std::uint8_t>(failure)); }
+static void get(ByteReader& in, Failure& failure) {
+  failure = std::min(Failure{in.u8()}, Failure::unavailable);
+}
+
 namespace show_calls {
 namespace {
 
@@ -24,7 +31,12 @@ struct ReadShow {
     if (!found.show.state->was_published) co_return found;
     const auto counts = co_await attempt(call.market.allocation.allocate(
         request.id, Allocator::ReadAvailability{request.with_seats}, call.deadline()));
-    if (counts) found.availability = counts->state->availability;
+    if (counts) {
+      found.availability = counts->state->availability;
+    } else {
+      const auto* failure = std::get_if<Failure>(&counts.error().why);
+      found.failure = failure ? *failure : Failure::unavailable;
+    }
     co_return found;
   }
 };

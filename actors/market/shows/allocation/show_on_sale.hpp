@@ -12,7 +12,8 @@ namespace usher {
 
 struct ShowOnSale {
   Seen<Show> show;
-  std::optional<Availability> availability;  // nullopt: never published, or not readable now
+  std::optional<Availability> availability;  // nullopt if it was never published, or on a failure
+  std::optional<Failure> failure;            // why the free places could not be read
 };
 
 // One request to the show's leader. It checks no permission.
