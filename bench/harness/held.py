@@ -22,8 +22,9 @@ def serving(server: socketserver.TCPServer) -> Iterator[int]:
 
 
 class HeldMail(socketserver.ThreadingTCPServer):
-    """An SMTP server that confirms a mail only on request. A shop with one mail worker does not
-    begin its next mail until then."""
+    """An SMTP server that confirms a guest's mail only on request. A node with one mail worker
+    does not begin its next mail until then. The seller's mail may come from any node, and passes.
+    """
     daemon_threads = True
 
     def __init__(self) -> None:
@@ -50,17 +51,22 @@ class SmtpSession(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         with contextlib.suppress(ConnectionError):
             self.wfile.write(b"220 localhost\r\n")
+            is_for_guest = False
             while (line := self.rfile.readline()) not in (b"", b"QUIT\r\n"):
+                if line.startswith(b"RCPT"):
+                    is_for_guest = b"<guest" in line
                 if line == b"DATA\r\n":
-                    self.hold_mail()
+                    self.receive_mail(holds=is_for_guest)
                 self.wfile.write(b"250 OK\r\n")
 
-    def hold_mail(self) -> None:
+    def receive_mail(self, holds: bool) -> None:
         self.wfile.write(b"354 Go on\r\n")
         confirmation = new = threading.Event()
         while (line := self.rfile.readline()) not in (b"", b".\r\n"):
             if line.lower().startswith(b"message-id:"):  # A new leader repeats the held mail.
                 confirmation = self.server.by_message_id.setdefault(line, new)
+        if not holds:
+            return
         if confirmation is new:
             self.server.arrivals.put(confirmation)
         confirmation.wait()

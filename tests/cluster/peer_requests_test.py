@@ -19,16 +19,17 @@ from harness.theatre import STAND_IN_RUNNER, WEB  # noqa: E402
 from node_process import ROOT, usher_binary  # noqa: E402
 
 # Peer requests and ReadIndex rounds per purchase. Lower a bound when its step gets cheaper.
+# They allow for a machine so slow that each cached show, key and seat map has expired.
 BOUNDS = {
-    "Page": (6.6, 100),
-    "Queue and map": (5.5, 100),
-    "Order": (9.2, 100),
-    "Payment": (7.9, 100),
-    "Webhook": (2.7, 100),
-    "Tickets": (8.3, 100),
-    "Mail": (18.0, 100),
-    "Invoice": (3.5, 100),
-    "Sold out": (4.0, 100),
+    "Page": (3.6, 9),
+    "Queue and map": (5.5, 7),
+    "Order": (6.0, 5),
+    "Payment": (4.0, 7),
+    "Webhook": (2.2, 4),
+    "Tickets": (2.8, 4),
+    "Mail": (3.2, 11),
+    "Invoice": (3.5, 8),
+    "Sold out": (3.4, 4),
 }
 
 # Each shard has three replicas, so no node holds all shards.

@@ -105,12 +105,13 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, cons
 
 Story pay(Shop& shop, Sale& sale) {
   const PaymentAttempt wanted = any_attempt(shop, sale);
-  auto paid = co_await attempt(shop.client.call(sale.buyer, pay_order, wanted));
-  if (paid && paid->state->challenged_payment())
+  const std::optional<OnceKey> no_key;
+  auto paid = co_await attempt(shop.client.call(sale.buyer, pay_once, wanted, no_key));
+  if (paid && paid->order.state->challenged_payment())
     co_await meet_challenge(shop, sale, wanted.payment);
-  while (paid && paid->state->status != Order::Status::complete) {
+  while (paid && paid->order.state->status != Order::Status::complete) {
     co_await shop.client.sleep(400);
-    paid = co_await attempt(shop.client.call(sale.buyer, pay_order, wanted));
+    paid = co_await attempt(shop.client.call(sale.buyer, pay_once, wanted, no_key));
   }
   if (!paid) co_return Done{};
   const bool is_charged = shop.bank.captured_at.contains(wanted.payment);
