@@ -1,6 +1,11 @@
 // Debian's Chromium, and people who look at the page with it.
+import { existsSync } from 'node:fs';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type ConsoleMessage, type Page } from 'playwright-core';
 import { password } from './client';
+
+// The headless shell is the same engine without a toolbar and tabs, which Chromium builds and draws for every visitor.
+const headless_shell = '/usr/bin/chromium-headless-shell';
+const program = process.env.CHROMIUM ?? (existsSync(headless_shell) ? headless_shell : '/usr/bin/chromium');
 
 // Chromium would start a spare renderer, and others for its own address bar, for every visitor.
 const costly_features = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'InitialWebUI', 'WebUIReloadButton', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'];
@@ -15,6 +20,8 @@ const flags = [
   `--disable-features=${[...costly_features, ...playwrights_features].join()}`,
   '--no-sandbox',
   '--disable-gpu',
+  '--font-render-hinting=slight', // as Chromium on Debian; the shell's default changes the width of text
+  '--accept-lang=en-US,en', // the shell would take the system's locale, which changes how amounts are printed
   '--disable-dev-shm-usage', // containers give it little
   '--disable-quic',
   '--no-first-run',
@@ -26,7 +33,7 @@ const flags = [
 
 export async function openBrowser(): Promise<Browser> {
   return chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: program,
     headless: true,
     args: flags,
   });
