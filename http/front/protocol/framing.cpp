@@ -319,6 +319,11 @@ void Framing::on_head_end() {
 std::size_t Framing::feed_body(std::string_view in) {
   wants_continue_ = false;  // it did not wait
   const auto bytes = static_cast<std::size_t>(std::min<std::uint64_t>(length_, in.size()));
+  // Growing step by step would leave as much in outgrown buffers as a large upload has. A client
+  // that announces one must first send a part of it.
+  constexpr std::uint64_t part_sent_first = 16;
+  if (state_ == State::body && request_.body.size() >= length_ / part_sent_first)
+    request_.body.reserve(request_.body.size() + length_);
   request_.body.append(in.substr(0, bytes));
   length_ -= bytes;
   if (length_ == 0) state_ = state_ == State::body ? State::complete : State::chunk_end;
