@@ -44,6 +44,7 @@ need_linters() {
   need_peer_libraries
   need_node
   install_web
+  install_node_modules docs/.vitepress  # its sources are type-checked too
   configure release  # writes the compile flags
 }
 
