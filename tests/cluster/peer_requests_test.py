@@ -24,11 +24,11 @@ BOUNDS = {
     "Page": (3.6, 9),
     "Queue and map": (5.5, 7),
     "Order": (6.0, 5),
-    "Payment": (4.0, 7),
+    "Payment": (5.2, 7),  # also reads the seller's payout account and address
     "Webhook": (2.2, 4),
     "Tickets": (2.8, 4),
     "Mail": (3.2, 11),
-    "Invoice": (3.5, 8),
+    "Invoice": (3.5, 14),  # ten invoices share a few lists of all shards
     "Sold out": (3.4, 4),
 }
 

@@ -46,7 +46,11 @@ TEST_CASE("a token's signature is compared whole, wherever it differs") {
   const TimeMs now = 1'705'111'746'123;
   const auto token = issue_token(auth, Session{UserId{"ada"}, "ada@x.co", std::nullopt}, now);
   constexpr std::size_t mac_bytes = 32;
-  CHECK(lengths_of([&] { CHECK(verify_token(auth, token, now)); }) == Lengths{mac_bytes});
+  // The key is compared too, with those that this thread has prepared.
+  const std::size_t key_bytes = auth.key.size(), marked_key_bytes = key_bytes + 3;
+  REQUIRE_FALSE(verify_token(auth, token + "A", now));
+  CHECK(lengths_of([&] { CHECK(verify_token(auth, token, now)); }) ==
+        Lengths{key_bytes, mac_bytes});
   const auto signature = token.rfind('.') + 1;
   for (const auto at : {signature, signature + 20, token.size() - 2}) {
     CAPTURE(at);
@@ -54,7 +58,7 @@ TEST_CASE("a token's signature is compared whole, wherever it differs") {
     wrong[at] = wrong[at] == 'A' ? 'B' : 'A';
     // Once for the key, once for its spelling with a byte order mark.
     CHECK(lengths_of([&] { CHECK_FALSE(verify_token(auth, wrong, now)); }) ==
-          Lengths{mac_bytes, mac_bytes});
+          Lengths{key_bytes, mac_bytes, marked_key_bytes, mac_bytes});
   }
 }
 
