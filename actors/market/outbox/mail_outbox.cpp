@@ -1,7 +1,9 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 
+#include <algorithm>
 #include <map>
 #include <numeric>
+#include <set>
 
 #include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
@@ -103,6 +105,38 @@ struct OutboxSizes {
   }
 };
 
+// The shards of the lane's first rows, by this node's own replicas.
+Task<ShardSet> shards_with_mail(Door& door, OutboxLane lane, ShardSet shards) {
+  const auto read = [&journal = door.runtime().journal, lane,
+                     shards = std::move(shards)]() -> Answered<ShardSet> {
+    const RowQuery query{static_cast<std::uint8_t>(View::outbox),
+                         outbox_lane(lane.urgent),
+                         {},
+                         Direction::ascending,
+                         &shards};
+    const auto rows = journal.read_rows(query, lane.limit);
+    if (!rows) return failed_with(Failure::unavailable);
+    std::set<ShardNumber> found;
+    for (const Row& row : *rows) found.insert(row.shard);
+    return ShardSet(found.begin(), found.end());
+  };
+  return from_callback<ShardSet>([&door, read](Callback<ShardSet> done) {
+    door.run_stale(door.runtime().lists, "mail", std::move(done), read);
+  });
+}
+
+// A list confirms the leadership of each shard that it reads. A leader has all mail of its shards,
+// so it first leaves out those without any.
+Task<Page<MailRow>> read_lane(RemoteQueries& queries, OutboxLane lane, ShardSet shards) {
+  const Runtime& runtime = queries.runtime();
+  const auto leads = [&runtime](ShardNumber shard) { return runtime.epochs[shard] != 0; };
+  if (!shards.empty() && std::ranges::all_of(shards, leads)) {
+    shards = co_await shards_with_mail(queries.door(), lane, shards);
+    if (shards.empty()) co_return Page<MailRow>{};
+  }
+  co_return co_await read_list(queries, runtime, lane, std::move(shards));
+}
+
 }  // namespace
 }  // namespace outbox_query
 
@@ -125,10 +159,8 @@ Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions op
 
 Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-  const Runtime& runtime = queries_.runtime();
-  const auto urgent =
-      co_await read_list(queries_, runtime, outbox_query::OutboxLane{true, limit}, shards);
-  auto page = co_await read_list(queries_, runtime, outbox_query::OutboxLane{false, limit}, shards);
+  const auto urgent = co_await outbox_query::read_lane(queries_, {true, limit}, shards);
+  auto page = co_await outbox_query::read_lane(queries_, {false, limit}, shards);
   page.rows.insert(page.rows.begin(), urgent.rows.begin(), urgent.rows.end());
   co_return page;
 }

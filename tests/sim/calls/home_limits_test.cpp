@@ -5,6 +5,7 @@
 #include "actors/market/listings/hold_counts.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_shards.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "tests/sim/calls/show_cluster.hpp"
 #include "tests/support/before_upgrade.hpp"
@@ -177,6 +178,30 @@ TEST_CASE_FIXTURE(Limited, "all nodes share the sending rate, and each gets its 
     }
   CHECK(sent[0] + sent[1] + sent[2] == 10 + 23 * 5);  // a second's burst, and then the rate
   CHECK(std::ranges::min(sent) >= 35);
+}
+
+TEST_CASE("a leader's outbox confirms only the shards that have mail") {
+  ShowCluster shop;
+  shop.options.shard_count = 9;
+  shop.options.attaches = true;
+  shop.open();
+  shop.pass(2'000);
+  const auto& leader = shop.leader_of(shop.shows[0].slot());
+  ShardSet led;
+  for (ShardNumber shard = 0; shard < shop.options.shard_count; ++shard)
+    if (leader.node->runtime().epochs[shard] != 0) led.push_back(shard);
+  REQUIRE(led.size() > 1);
+  const auto mails_and_rounds = [&] {
+    const std::uint64_t before = shop.total(&Gauges::read_rounds);
+    const auto page = shop.await(leader.node->market().outbox.next(10, led)).value();
+    return std::vector<std::uint64_t>{page.rows.size(), shop.total(&Gauges::read_rounds) - before};
+  };
+  CHECK(mails_and_rounds() == std::vector<std::uint64_t>{0, 0});
+  const Invocation call = ShowCluster::at(leader);
+  const OrderId id = shop.await(ShowCluster::order(call, shop.shows[0], 1)).value().id;
+  REQUIRE(shop.await(ShowCluster::pay(call, id)));
+  shop.pass(500);
+  CHECK(mails_and_rounds() == std::vector<std::uint64_t>{1, 1});
 }
 
 TEST_CASE("a sender that has stopped asking loses its turn") {
