@@ -19,3 +19,18 @@ function(usher_unity target)
     target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
   endif()
 endfunction()
+
+# usher_optimise(LEVEL TARGET...): a release compiles these with -O1 or -Og, which is quicker than -O2.
+function(usher_optimise level)
+  if(USHER_ASAN)
+    set(level -Og)
+  endif()
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+  endforeach()
+endfunction()
+
+# Deprecated. Applications that were copied from the blog of 0.4.0 call it.
+function(usher_cold)
+  usher_optimise(-O1 ${ARGN})
+endfunction()
