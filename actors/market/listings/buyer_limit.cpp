@@ -124,7 +124,7 @@ class Counter {
   }
 
   void on(const CountHold& request) {
-    count_of(request.hold.holder);  // may begin a load, which must keep this hold
+    load_counts_if_due(request.hold.holder);  // first, so that the load keeps this hold
     counts_.add(request.hold);
     request.done(count_of(request.hold.holder));
   }
@@ -144,24 +144,28 @@ class Counter {
     HoldCount where;  // only its shards matter
   };
 
-  // The counts are loaded once the previous leader's orders are certain to be stored.
-  std::optional<HoldCount> count_of(HolderKey holder) {
-    if (!all_nodes_read_release_0_5()) return std::nullopt;
+  [[nodiscard]] HoldCounts::Home home_of(HolderKey holder) const {
     const Runtime& runtime = queries_.runtime();
     const ShardNumber shard = runtime.shards.shard_of(holder.slot());
-    const HoldCounts::Home home{shard, runtime.epochs[shard]};
-    if (counts_.needs_load(home, steady_ms(*self_))) {
-      const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
-      if (counted_here_ms(runtime, holder.slot()) > 0) load_counts(epochs);
-    }
-    return counts_.find(holder, home);
+    return {shard, runtime.epochs[shard]};
   }
 
-  void load_counts(const std::vector<Epoch>& epochs) {
+  [[nodiscard]] std::optional<HoldCount> count_of(HolderKey holder) const {
+    if (!all_nodes_read_release_0_5()) return std::nullopt;
+    return counts_.find(holder, home_of(holder));
+  }
+
+  // The counts are loaded once the previous leader's orders are certain to be stored.
+  void load_counts_if_due(HolderKey holder) {
+    const Runtime& runtime = queries_.runtime();
+    if (!all_nodes_read_release_0_5() || !counts_.needs_load(home_of(holder), steady_ms(*self_)))
+      return;
+    const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
+    if (counted_here_ms(runtime, holder.slot()) <= 0) return;
     // An order outlives its deadline while its payment is open, and the nodes' clocks differ.
     constexpr DurationMs margin_ms = 3'600'000;
     counts_.begin_load(epochs);
-    stored_holds(queries_, epochs, queries_.runtime().clock.now_ms() - counted_ms_ - margin_ms)
+    stored_holds(queries_, epochs, runtime.clock.now_ms() - counted_ms_ - margin_ms)
         .start(
             [to = caf::actor{self_}](auto stored) { post(to, CountsLoaded{std::move(stored)}); });
   }
@@ -172,7 +176,11 @@ class Counter {
   void load(const UserId& buyer, DurationMs quiet_ms, LiveReservations::Loaded done) {
     const Runtime& runtime = queries_.runtime();
     HoldCount where{.shards = ~std::uint64_t{0}};
-    if (runtime.forwarding) where = count_of(HolderKey::of(buyer)).value_or(where);
+    if (runtime.forwarding) {
+      const HolderKey holder = HolderKey::of(buyer);
+      load_counts_if_due(holder);
+      where = count_of(holder).value_or(where);
+    }
     if (where.shards == 0) return done(std::vector<OrderId>{});
     const DurationMs lag_ms =
         std::min({quiet_ms, counted_here_ms(runtime, slot_of_buyer(buyer)), replica_lag_ms_max});
