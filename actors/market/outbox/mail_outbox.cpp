@@ -18,6 +18,10 @@ namespace usher {
 namespace outbox_query {
 namespace {
 
+RowQuery rows_in_lane(bool urgent) {
+  return {static_cast<std::uint8_t>(View::outbox), outbox_lane(urgent), {}};
+}
+
 struct OutboxLane {
   static constexpr QueryId id = QueryNumber::outbox_lane;
   using Item = MailRow;
@@ -28,8 +32,7 @@ struct OutboxLane {
     return ListPlan{runtime.lists, "mail", limit}.partial_if(true);
   }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    const RowQuery query{static_cast<std::uint8_t>(View::outbox), outbox_lane(urgent), {}};
-    return read_view_page<Mail, Item>(runtime.journal, query, {limit, {}}, scan);
+    return read_view_page<Mail, Item>(runtime.journal, rows_in_lane(urgent), {limit, {}}, scan);
   }
 };
 
@@ -109,11 +112,8 @@ struct OutboxSizes {
 Task<ShardSet> shards_with_mail(Door& door, OutboxLane lane, ShardSet shards) {
   const auto read = [&journal = door.runtime().journal, lane,
                      shards = std::move(shards)]() -> Answered<ShardSet> {
-    const RowQuery query{static_cast<std::uint8_t>(View::outbox),
-                         outbox_lane(lane.urgent),
-                         {},
-                         Direction::ascending,
-                         &shards};
+    RowQuery query = rows_in_lane(lane.urgent);
+    query.shards = &shards;
     const auto rows = journal.read_rows(query, lane.limit);
     if (!rows) return failed_with(Failure::unavailable);
     std::set<ShardNumber> found;
