@@ -28,9 +28,10 @@ bool RecordRelay::pays_after_challenge(const Record& record) {
   if (type != RecordType::order_intent_changed && type != RecordType::order_paid &&
       type != RecordType::order_payment_declined)
     return false;
+  const std::lock_guard lock{mutex_};
+  if (type != RecordType::order_intent_changed && challenges_.empty()) return false;
   const auto event = decode_event<Order>(record.type, record.schema, record.payload);
   if (!event) return false;
-  const std::lock_guard lock{mutex_};
   if (const auto* changed = std::get_if<Order::IntentChanged>(&*event);
       changed && changed->intent.phase == Intent::Phase::challenged) {
     if (challenges_.size() == challenges_max) challenges_.erase(challenges_.begin());
