@@ -170,18 +170,18 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
 
 Reply get_show(Context& context, const Request& request) {
   const auto id = co_await path_id<ShowId>(context, request);
-  auto found = co_await show_on_sale(context.call_by({}), id);
-  co_return co_await show_as_read(context, request, id, std::move(found));
+  const auto found = co_await show_on_sale(context.call_by({}), id);
+  co_return co_await show_as_read(context, request, id, found);
 }
 
-Reply show_as_read(Context& context, const Request& request, ShowId id, ShowOnSale found) {
+Reply show_as_read(Context& context, const Request& request, ShowId id, const ShowOnSale& found) {
   const FoundShow show{id, found.show.state};
   co_await show_access::if_visible(context, request, show);
   if (found.failure) co_return problem(failed_with(*found.failure).value());
   if (found.availability)
     co_return co_await show_access::render(context, request, show, &*found.availability, 200,
                                            nullptr);
-  co_return co_await show_response(context, request, show, 200);
+  co_return co_await show_response(context, request, show, 200);  // a draft
 }
 
 std::string show_page_url(const Context& context, const Request& request, const ShowId& id) {

@@ -70,7 +70,7 @@ Reply show_response(Context& context, const Request& request, FoundShow show, in
 // GET /api/shows/:id, which also answers repeated writes.
 Reply get_show(Context& context, const Request& request);
 // The same for a show that has just been read.
-Reply show_as_read(Context& context, const Request& request, ShowId id, ShowOnSale found);
+Reply show_as_read(Context& context, const Request& request, ShowId id, const ShowOnSale& found);
 // Empty if the request names no usable host.
 [[nodiscard]] std::string show_page_url(const Context& context, const Request& request,
                                         const ShowId& id);
