@@ -73,10 +73,32 @@ run() {
     --set "mail.folder=$PWD/data-mail" "${page[@]}" "${arguments[@]}"
 }
 
-package() {
+# Profile-guided optimisation: builds the server twice, and runs small benchmarks in between.
+build_with_profile() {
+  local training=(--build build/pgo --results build/pgo/training --rounds 1)
+  need bench
+  say "building a server that records a profile"
+  build pgo-training
+  find build/pgo -name '*.gcda' -delete
+  say "recording the profile"
+  bench/headline "${training[@]}" --peers
+  bench/show_orders "${training[@]}" --parts sale failover --seats 20000 --buyers 20000
+  bench/on_sale "${training[@]}" --parts sale --seats 2000 --visitors 2000 --arrivals 200 --admissions 20
+  say "building the server with the profile"
+  build pgo
+}
+
+package() {  # [--pgo]
+  local preset=release
+  case $* in
+    '') ;;
+    --pgo) preset=pgo ;;
+    *) die "package takes no arguments but --pgo" ;;
+  esac
   need build package
+  need_cluster
   if has_web; then need_node && build_web; fi
-  build release --target usher
+  if [ "$preset" = pgo ]; then build_with_profile; else build release --target usher; fi
   rm -rf build/package
-  (cd build/release && cpack -B ../package)
+  (cd "build/$preset" && cpack -B ../package)
 }
