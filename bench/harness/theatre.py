@@ -47,7 +47,7 @@ class Theatre:
                     "pids": ",".join(map(str, self.shop.pids)), "category": CATEGORY}
         result: dict[str, Any] = json.loads(run_once([
             str(self.visitors), *self.options,
-            *(f"-{name}={value}" for name, value in options.items()), mode]))
+            *(f"-{name.replace('_', '-')}={value}" for name, value in options.items()), mode]))
         self.audit(result["buyers"])
         self.earlier_sales += result["buyers"]["Seats"] * PRICE
         self.seats.clear()

@@ -22,6 +22,7 @@ var (
 	sandbox  = flag.Bool("sandbox", false, "pay with a token of the sandbox gateway")
 	visitors = flag.Int("visitors", 1, "how many come")
 	arrivals = flag.Float64("arrivals", 1, "visitors per second, for `sale`")
+	atOnce   = flag.Int("at-once", 1, "visitors at a time, for `rush`")
 	party    = flag.Int("party", 0, "the seats that each wants; 0: one to six")
 )
 
@@ -75,12 +76,15 @@ func main() {
 		c.sell(*arrivals)
 		c.awaitMail()
 		result["latency"] = c.latencies.summary()
+	case "rush":
+		c.rush(*atOnce)
+		c.awaitMail()
 	case "browse":
 		result["stages"] = c.browse()
 	case "purchase":
 		result["stages"] = c.purchase()
 	default:
-		fail("the last argument must be sale, browse or purchase")
+		fail("the last argument must be sale, rush, browse or purchase")
 	}
 	used := cpuSeconds()
 	result["seconds"] = time.Since(began).Seconds()

@@ -29,17 +29,30 @@ func (c *crowd) sell(perSecond float64) {
 		running.Add(1)
 		go func(v *visitor) {
 			defer running.Done()
-			v.openPage()
-			v.pollMap()
-			v.pollResales()
-			v.join()
-			if v.waitForTurn() {
-				v.buy()
-			}
+			v.visit(v.pauseFor)
 		}(v)
 	}
 	running.Wait()
 }
+
+// rush keeps a fixed number of visitors in the shop, who do not pause. The shop then gets as much
+// load as it can take, on any machine.
+func (c *crowd) rush(atOnce int) {
+	noPause := func(time.Duration) {}
+	c.inParallel(atOnce, func(v *visitor) { v.visit(noPause) })
+}
+
+func (v *visitor) visit(pause func(time.Duration)) {
+	v.openPage()
+	v.pollMap()
+	v.pollResales()
+	v.join()
+	if v.waitForTurn() {
+		v.buy(pause)
+	}
+}
+
+func (v *visitor) pauseFor(length time.Duration) { v.waitUntil(v.due.Add(length)) }
 
 func (v *visitor) waitUntil(due time.Time) {
 	v.due = due
@@ -81,9 +94,9 @@ func (v *visitor) waitForTurn() bool {
 	return v.seatMap.Available > 0
 }
 
-func (v *visitor) buy() {
+func (v *visitor) buy(pause func(time.Duration)) {
 	for i := 0; i < pollsWhileChoosing; i++ {
-		v.waitUntil(v.due.Add(liveMapPoll))
+		pause(liveMapPoll)
 		v.pollMap()
 	}
 	v.pollQueue() // The page keeps its turn by polling.
@@ -91,7 +104,7 @@ func (v *visitor) buy() {
 		return
 	}
 	v.readOrder()
-	v.waitUntil(v.due.Add(timeToPay))
+	pause(timeToPay)
 	v.pay()
 	v.fetchTickets()
 }

@@ -16,13 +16,15 @@ type stage struct {
 	CPUUs float64 // of the shop, for one visitor
 }
 
-func (c *crowd) forEach(step func(*visitor)) {
+func (c *crowd) forEach(step func(*visitor)) { c.inParallel(stageConnections, step) }
+
+func (c *crowd) inParallel(atOnce int, step func(*visitor)) {
 	var running sync.WaitGroup
-	for first := 0; first < stageConnections; first++ {
+	for first := 0; first < atOnce; first++ {
 		running.Add(1)
 		go func(first int) {
 			defer running.Done()
-			for i := first; i < len(c.visitors); i += stageConnections {
+			for i := first; i < len(c.visitors); i += atOnce {
 				c.visitors[i].due = time.Now()
 				step(c.visitors[i])
 			}
