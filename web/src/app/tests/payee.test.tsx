@@ -130,6 +130,24 @@ test('an amount is checked, confirmed and then refunded', async () => {
   expect(posted()).toEqual([{ amount: 7.5 }]);
 });
 
+test.each([
+  ['stays open', 0],
+  ['closes after somebody else’s refund', 1],
+])('a refused refund is shown once when its form %s', async (_, others) => {
+  const sale = sold();
+  server.routes.set(`POST /api/orders/${sale.orderId}/refunds`, () => {
+    if (others) sale.refunds.push({ id: newId(), status: 'succeeded', amount: 5, ticketIds: [], source: 'seller', createdAt: at });
+    return { status: 400, body: { errors: [{ code: 'refund_too_large', message: 'Too much.' }] } };
+  });
+  const user = open();
+  await user.click(await button('Refund an amount…'));
+  await user.type(screen.getByLabelText('Amount'), '18{Enter}');
+  await user.click(await button('Yes, refund $18.00'));
+  await waitFor(() => expect(screen.queryAllByText('Refunded: $5.00')).toHaveLength(others));
+  expect(await screen.findByText('Too much.')).toBeVisible();
+  expect(screen.queryAllByLabelText('Amount')).toHaveLength(1 - others);
+});
+
 test('a refund that the seller’s money does not cover is not reported as made', async () => {
   sold({}, { status: 'failed', reason: 'not_covered' });
   const user = open();

@@ -1,28 +1,24 @@
 // Money that the box office owes a buyer, and the form that records its payout.
 import { t } from '@lingui/core/macro';
-import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { money } from '@/lib/format';
-import { keys } from '@/lib/keys';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { refundSale } from './api';
 import css from './sales.module.css';
+import { useSaleCommand } from './useSaleCommand';
 
 export function PayBack({ sale, mayRecord }: { sale: Sale; mayRecord: boolean }): ReactNode {
-  const client = useQueryClient();
+  const command = useSaleCommand();
   const amount = money(sale.owed, useCurrency());
-  async function run(): Promise<void> {
-    try {
+  const run = (): Promise<void> =>
+    command(async () => {
       await refundSale(sale, { relist: false });
       announce(t`The refund is recorded.`);
-    } finally {
-      await client.invalidateQueries({ queryKey: keys.orders });
-    }
-  }
+    });
   const question = { question: t`Have you paid back ${amount}?`, consequence: t`It is entered in the cash report under your name. This cannot be undone.`, yes: t`Yes, it is paid back`, no: t`Not yet` };
   return (
     <>

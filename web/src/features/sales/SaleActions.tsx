@@ -1,13 +1,12 @@
 // Refunds a sale's tickets or an amount, voids tickets without a refund, or puts void ones back on sale.
 import { plural, t } from '@lingui/core/macro';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm, type Question } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { money, serial } from '@/lib/format';
-import { keys } from '@/lib/keys';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
@@ -15,6 +14,7 @@ import { useCurrency } from '@/lib/session';
 import { type RefundRequest, refundSale, relistTickets, voidTickets } from './api';
 import { endsAllTickets, isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
 import css from './sales.module.css';
+import { useSaleCommand } from './useSaleCommand';
 
 interface Props {
   sale: Sale;
@@ -64,15 +64,12 @@ export function SaleActions(props: Props): ReactNode {
 }
 
 function useRefund({ sale, operatorToken }: Props): (request: RefundRequest) => Promise<void> {
-  const client = useQueryClient();
-  return async (request) => {
-    try {
+  const command = useSaleCommand();
+  return (request) =>
+    command(async () => {
       const refund = await refundSale(sale, request, operatorToken);
       announce(isNotCovered(refund) ? t`The refund was not made: your money does not cover it` : sale.boxOffice ? t`The refund is recorded.` : t`The refund has been requested.`);
-    } finally {
-      await client.invalidateQueries({ queryKey: keys.orders });
-    }
-  };
+    });
 }
 
 /** Lets the user choose among several tickets. At first the valid ones are chosen, or all if none is valid. */
@@ -158,21 +155,18 @@ function AmountRefund(props: Props): ReactNode {
 }
 
 function Voiding({ sale, operatorToken }: Props): ReactNode {
-  const client = useQueryClient();
+  const command = useSaleCommand();
   const { chosen, choice } = useTicketChoice(unrefundedTickets(sale).filter(isValid));
   const ids = chosen.map(({ ticketId }) => ticketId);
-  async function run({ reason = '' }: Record<string, string>): Promise<void> {
-    try {
+  const run = ({ reason = '' }: Record<string, string>): Promise<void> =>
+    command(async () => {
       const { items } = await voidTickets(sale, ids, reason.trim(), operatorToken);
       announce(
         items.every(({ ticketId, voidReason }) => !ids.includes(ticketId) || voidReason)
           ? plural({ count: ids.length }, { one: 'The ticket is void.', other: 'The tickets are void.' })
           : t`Not every ticket was voided, because it had been refunded or resold meanwhile.`,
       );
-    } finally {
-      await client.invalidateQueries({ queryKey: keys.orders });
-    }
-  }
+    });
   const reason = { name: 'reason', label: t`Reason for the buyer`, hint: t`The buyer is told this reason, and it is kept permanently.`, autoComplete: 'off', check: (text: string) => (text.trim() ? undefined : t`Enter the reason.`) };
   const question = {
     question: plural({ count: ids.length }, { one: 'Void this ticket without a refund?', other: 'Void # tickets without a refund?' }),
@@ -189,10 +183,10 @@ function Voiding({ sale, operatorToken }: Props): ReactNode {
 }
 
 function Relisting({ sale, operatorToken }: Props): ReactNode {
-  const client = useQueryClient();
+  const command = useSaleCommand();
   const { chosen, choice } = useTicketChoice(voidOnes(sale));
   const ids = chosen.map(({ ticketId }) => ticketId);
-  const run = (): Promise<Sale> => relistTickets(sale, ids, operatorToken).finally(() => client.invalidateQueries({ queryKey: keys.orders }));
+  const run = (): Promise<Sale> => command(() => relistTickets(sale, ids, operatorToken));
   return (
     <>
       {choice}

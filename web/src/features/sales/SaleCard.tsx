@@ -1,8 +1,9 @@
 // One sale as its seller or the operator sees it.
 import { t } from '@lingui/core/macro';
-import type { ReactNode } from 'react';
-import { Notice } from '@/components/Notice';
+import { type ReactNode, useState } from 'react';
+import { ErrorNotice, Notice } from '@/components/Notice';
 import { SaleStatus } from '@/components/SaleStatus';
+import type { ApiError } from '@/lib/api';
 import { formatDateTime, money } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
 import type { Sale } from '@/lib/schema';
@@ -10,10 +11,11 @@ import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { PayBack } from './PayBack';
-import { isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
+import { isDisputed, isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
 import { SaleActions } from './SaleActions';
 import { SaleFacts } from './SaleFacts';
 import css from './sales.module.css';
+import { RefusalListener } from './useSaleCommand';
 
 // A cancelled show's tickets are `relisted` too, although nobody can buy them.
 const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket returned`, resold: t`Ticket resold` });
@@ -34,8 +36,10 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
   const mayRefund = operatorToken !== undefined || (sale.boxOffice ? may('counter') : !sale.operatorRefunds && may('manage'));
   // PayBack refunds the rest of the sale, so it is offered only if that is exactly the debt.
   const isAllOwed = isOwedAtCounter && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
-  // A new refund, a lost ticket or a move closes the forms.
-  const stage = [sale.refunds.length, ...sale.items.filter(isValid).map(({ ticketId }) => ticketId)].join();
+  // A new refund, a dispute, a lost ticket or a move closes the forms.
+  const stage = [sale.refunds.length, isDisputed(sale), isAllOwed, ...sale.items.filter(isValid).map(({ ticketId }) => ticketId)].join();
+  // Somebody else's change often causes a refusal, and also closes the form that would show it.
+  const [refusal, setRefusal] = useState<{ error: ApiError | undefined; stage: string }>();
   return (
     <article className={css.sale} aria-label={t`Order ${{ id: sale.orderId }}`}>
       <header>
@@ -53,15 +57,18 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
       <Proceeds sale={sale} />
       {/* The shop sends no money for the box office, so PayBack explains that debt. */}
       <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
-      {isOwedAtCounter && <PayBack sale={sale} mayRecord={isAllOwed && operatorToken === undefined && mayRefund} />}
-      {isNotCovered(sale.refunds.at(-1)) && (
-        <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
-          {operatorToken
-            ? t`A refund that you start is paid from the shop’s own money if necessary.`
-            : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
-        </Notice>
-      )}
-      {isPaid && mayRefund && !isAllOwed && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      <RefusalListener value={(error) => setRefusal({ error, stage })}>
+        {isOwedAtCounter && <PayBack key={`owed ${stage}`} sale={sale} mayRecord={isAllOwed && operatorToken === undefined && mayRefund} />}
+        {isNotCovered(sale.refunds.at(-1)) && (
+          <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
+            {operatorToken
+              ? t`A refund that you start is paid from the shop’s own money if necessary.`
+              : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
+          </Notice>
+        )}
+        {isPaid && mayRefund && !isAllOwed && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      </RefusalListener>
+      <ErrorNotice outcome error={refusal?.stage !== stage && refusal?.error} />
       {children}
     </article>
   );
