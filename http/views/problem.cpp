@@ -156,10 +156,10 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
     case Rejection::refund_in_progress:
       return ShopAnswer{409, code::refund_in_progress, phrase("The ticket is being refunded")};
     case Rejection::refund_too_large:
-      return ShopAnswer{400, code::refund_too_large,
-                        phrase("The amount is more than is left of the payment. That excludes what "
-                               "is already owed, which a refund without an amount pays, and for a "
-                               "seller the price of any resold ticket")};
+      return ShopAnswer{
+          400, code::refund_too_large,
+          phrase("The amount is more than can still be refunded. Money that is already "
+                 "owed does not count, and a seller cannot refund a resold ticket")};
     case Rejection::awaits_reconciliation:
       return ShopAnswer{
           409, code::awaits_reconciliation,

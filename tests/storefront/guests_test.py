@@ -1,4 +1,5 @@
 """Buying without an account, and what support can do for such a buyer."""
+import csv
 import unittest
 from unittest import mock
 
@@ -33,6 +34,16 @@ class Guests(GuestShop):
         self.guest.use(link_in(mail))
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
         self.assertEqual(self.seller.scan(tickets[0]), "201")
+
+    def test_the_export_names_a_guest_after_the_order_before_and_after_the_payment(self):
+        def buyers():
+            export = self.seller.call("GET", f"shows/{self.show}/sales.csv").text
+            return [row["buyer"] for row in csv.DictReader(export.splitlines())]
+
+        order = self.guest.hold(self.show)
+        self.assertEqual(buyers(), [f"guest:{order['id']}"])
+        self.guest.pay(order)
+        self.assertEqual(buyers(), [f"guest:{order['id']}"])
 
     def test_a_link_outlasts_a_new_session_key(self):
         tickets = self.guest.book(self.show)
@@ -133,6 +144,31 @@ class Guests(GuestShop):
         self.assertNotIn("contact", self.guest.does("DELETE", f"{self.guest.order}/contact"))
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
         self.assertEqual(self.seller.does("POST", "seller/orders/search", text="Käthe"), [])
+
+
+class UnpaidLimits(GuestShop):
+    settings = {"orders.unpaid_places_max": "4", "orders.guest_places_max": "6"}
+
+    def refusal(self, guest, quantity):
+        answer = guest.call("POST", "guests/orders", **guest.form(self.show, quantity))
+        [error] = answer.json["errors"]
+        self.assertEqual(error["code"], "too_many_unpaid_places")
+        return error["message"]
+
+    def test_a_refusal_names_the_limit_and_only_advice_that_helps(self):
+        too_large = "You can hold at most 4 unpaid tickets at a time"
+        self.assertEqual(self.refusal(self.guest, 5), too_large)
+        self.guest.hold(self.show, 3)
+        again = self.new_guest()
+        again.email = self.guest.email
+        self.assertEqual(self.refusal(again, 2),
+                         f"{too_large}, and you hold 3. Pay or cancel an order first")
+        self.assertIn("Guests at your network address", self.refusal(self.new_guest(), 4))
+        self.assertEqual(self.refusal(self.new_guest(), 5), too_large)
+
+        self.restart({"orders.unpaid_places_max": "0"})
+        self.assertEqual(self.refusal(self.new_guest(), 7),
+                         "A guest can order at most 6 tickets. Sign in to order more")
 
 
 class NetworkBound(GuestShop):

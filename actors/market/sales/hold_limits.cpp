@@ -9,6 +9,7 @@
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/core/unpaid_limit.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
@@ -125,14 +126,19 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
   }
   if (rules.unpaid_places_max == 0 || held + places <= rules.unpaid_places_max)
     return std::monostate{};
-  if (held > 0 && places > 0)
-    return rejected_as(Rejection::too_many_unpaid_places,
-                       phrase("You can hold at most {0} unpaid tickets at a time, and you hold "
-                              "{1}. Pay or cancel an order first",
-                              rules.unpaid_places_max, held));
-  return rejected_as(
-      Rejection::too_many_unpaid_places,
-      phrase("You can hold at most {0} unpaid tickets at a time", rules.unpaid_places_max));
+  return too_many_unpaid(rules.unpaid_places_max, places > 0 ? held : 0);
+}
+
+// Neither waiting nor signing in helps if the order alone is too large.
+Phrase message_to_guest(const ShopRules& rules, std::uint64_t places) {
+  if (rules.unpaid_places_max != 0 && places > rules.unpaid_places_max)
+    return message_of(too_many_unpaid(rules.unpaid_places_max, 0).value());
+  if (places > rules.guest_places_max)
+    return phrase("A guest can order at most {0} tickets. Sign in to order more",
+                  rules.guest_places_max);
+  return phrase(
+      "Guests at your network address have too many unpaid orders. Sign in to order, or "
+      "try again later");
 }
 
 }  // namespace
@@ -200,8 +206,7 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   const auto orders = co_await read_list(queries_, queries_.runtime(), query, *shards);
   auto room = hold_query::judge(rules, orders.rows, wanted.is_placed ? 0 : wanted.places, now);
   if (!room && wanted.network)
-    set_message(room.error(), phrase("Guests at your network address have too many unpaid orders. "
-                                     "Sign in to order, or try again later"));
+    set_message(room.error(), hold_query::message_to_guest(call.market.rules, wanted.places));
   co_return room;
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "actors/market/core/unpaid_limit.hpp"
 #include "actors/market/shows/allocation/order_terms.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/invariant.hpp"
@@ -248,7 +249,7 @@ Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t
   if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
     return rejected_as(Rejection::too_many_reservations);
   if (hold.unpaid_places_max && buyer.unpaid + count > *hold.unpaid_places_max)
-    return rejected_as(Rejection::too_many_unpaid_places);
+    return too_many_unpaid(*hold.unpaid_places_max, buyer.unpaid);
   return {};
 }
 
