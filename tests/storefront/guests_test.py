@@ -35,13 +35,14 @@ class Guests(GuestShop):
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
         self.assertEqual(self.seller.scan(tickets[0]), "201")
 
-    def test_the_export_names_a_guest_after_the_order_before_and_after_the_payment(self):
+    def test_the_export_names_a_guest_by_a_hash_until_the_order_is_paid(self):
         def buyers():
             export = self.seller.call("GET", f"shows/{self.show}/sales.csv").text
             return [row["buyer"] for row in csv.DictReader(export.splitlines())]
 
         order = self.guest.hold(self.show)
-        self.assertEqual(buyers(), [f"guest:{order['id']}"])
+        [hashed] = buyers()
+        self.assertRegex(hashed, "^guest-[0-9a-f]{12}$")
         self.guest.pay(order)
         self.assertEqual(buyers(), [f"guest:{order['id']}"])
 

@@ -142,11 +142,10 @@ void SalesCsv::add_sale(const TicketRow& ticket, const Sale& sale, const Ticket:
   const auto found = orders_.find(sale.order);
   KnownOrder* order = found == orders_.end() ? nullptr : &found->second;
   const bool is_last = sale.order == present.order;
-  const UserId& holder = present.holder ? *present.holder : state.buyer;
   Line line{seat,
             sale.order,
             order,
-            order ? order->buyer : holder,
+            order ? order->buyer : state.buyer,
             is_last ? export_status(state, present) : "resold",
             sale.is_resale};
   if (order)
@@ -155,7 +154,7 @@ void SalesCsv::add_sale(const TicketRow& ticket, const Sale& sale, const Ticket:
       return each.seat.ticket == ticket.id;
     });
   if (is_last && state.admission) line.admitted_at = state.admission->at;
-  if (is_last && state.valid_code()) line.holder = &holder;
+  if (is_last && state.valid_code()) line.holder = present.holder ? &*present.holder : &state.buyer;
   add_line(line);
 }
 
