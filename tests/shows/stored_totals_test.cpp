@@ -2,6 +2,7 @@
 #include <fstream>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/log_batch.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "tests/persistence/stores.hpp"
@@ -121,6 +122,25 @@ TEST_CASE_FIXTURE(Shop, "a checkpoint of a long log is made in several steps") {
   CHECK(totals->save(0, Saving::due) == Saved::still_behind);  // with the names
   save(Saving::due);
   CHECK(files(folder).size() == 2);
+}
+
+TEST_CASE_FIXTURE(Shop, "large records are read a few at a time, and none is skipped") {
+  constexpr std::size_t per_batch = 8;
+  NewRecord large;
+  large.payload.assign(log_batch_bytes_max / per_batch, 'x');
+  for (std::size_t i = 0; i <= 2 * per_batch; ++i)
+    REQUIRE(write(to_stream(0, "other", i, {large})).has_value());
+  sell(1);
+  CHECK(read_log_batch(*journal, 0, 0, 100).value().size() == per_batch);
+  CHECK(read_log_batch(*journal, 0, 0, 3).value().size() == 3);
+  CHECK(read_log_batch(*journal, 0, journal->shard_end(0), 3).value().empty());
+
+  const LedgerPart first = read_ledger(*journal, 0, 0).value();
+  CHECK(first.next == per_batch);
+  CHECK(first.records_read > 4'096);  // as much of a page as a full part of small records
+  CHECK(read_ledger(*journal, 0, 2 * per_batch).value().lines.size() == 1);
+  CHECK(takings() == 100);
+  CHECK(found("kim") == 1);
 }
 
 TEST_CASE_FIXTURE(Shop, "a checkpoint that is damaged or cut short is replaced by the log") {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/log_batch.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/search/show_entry.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
@@ -175,13 +176,11 @@ bool TicketIndex::index_row(const Row& row) {
 
 bool TicketIndex::follow(ShardNumber number) {
   Shard& shard = shards_[number];
-  // During a snapshot transfer the store holds records past the shard's end: leave those.
-  const auto count = std::min<Offset>(journal_.shard_end(number) - shard.next, options_.step_rows);
-  const auto records = journal_.read_shard(number, shard.next, count);
-  if (records && count > 0 && records->size() == count &&
+  const auto records = read_log_batch(journal_, number, shard.next, options_.step_rows);
+  if (records && !records->empty() &&
       std::all_of(records->begin(), records->end(),
                   [&](const Record& record) { return index_record(record); })) {
-    shard.next += count;
+    shard.next += records->size();
     return true;
   }
   shard = {};  // reloading gets past a damaged record

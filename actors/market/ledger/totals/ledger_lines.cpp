@@ -4,6 +4,7 @@
 #include <array>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/log_batch.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/domain/sales/treasury.hpp"
@@ -14,6 +15,7 @@ namespace ledger_lines {
 namespace {
 
 constexpr std::size_t part_records_max = 4'096;
+constexpr std::size_t bytes_per_counted_record = log_batch_bytes_max / part_records_max;
 
 std::optional<EntryCause> cause_of(const Record& record) {
   switch (static_cast<RecordType>(record.type)) {
@@ -126,11 +128,12 @@ bool is_unbooked_charge(const Record& record, const std::optional<LedgerLine>& l
 }
 
 Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offset from) {
-  const auto records = journal.read_shard(shard, from, ledger_lines::part_records_max);
+  const auto records = read_log_batch(journal, shard, from, ledger_lines::part_records_max);
   if (!records) return failed_with(Failure::unavailable);
   LedgerPart part;
-  part.records_read = records->size();
   for (const Record& record : *records) {
+    // A large record counts as several, so that a page's limit on records also bounds its bytes.
+    part.records_read += 1 + record.payload.size() / ledger_lines::bytes_per_counted_record;
     auto line = line_in(journal, record);
     if (!line) return tl::unexpected{line.error()};
     if (!is_unbooked_charge(record, *line)) {

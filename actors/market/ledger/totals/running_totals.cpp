@@ -2,6 +2,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/log_batch.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -55,10 +56,11 @@ Answered<void> RunningTotals::read_log(ShardNumber shard, Followed& followed,
                                        const ReadPosition& position, std::size_t records_max) {
   constexpr std::size_t page = 1'024;
   const Offset end = journal_.shard_end(shard);
-  for (std::size_t read = 0; position.next < end; read += page) {
+  for (std::size_t read = 0; position.next < end;) {
     if (read >= records_max) return failed_with(Failure::overloaded);
-    const auto records = journal_.read_shard(shard, position.next, page);
+    const auto records = read_log_batch(journal_, shard, position.next, page);
     if (!records || records->empty()) return failed_with(Failure::unavailable);
+    read += records->size();
     records_read_ += records->size();
     for (const Record& record : *records) {
       if (followed.books.is_loaded && followed.books.position.next == record.offset) {
