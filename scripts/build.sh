@@ -81,9 +81,11 @@ build_with_profile() {
   build pgo-training
   find build/pgo -name '*.gcda' -delete
   say "recording the profile"
-  bench/headline "${training[@]}" --peers
-  bench/show_orders "${training[@]}" --parts sale failover --seats 20000 --buyers 20000
-  bench/on_sale "${training[@]}" --parts sale --seats 2000 --visitors 2000 --arrivals 200 --admissions 20
+  {
+    bench/headline "${training[@]}" --peers
+    bench/show_orders "${training[@]}" --parts sale failover --seats 20000 --buyers 20000
+    bench/on_sale "${training[@]}" --parts sale --seats 2000 --visitors 2000 --arrivals 200 --admissions 20
+  } >/dev/null  # the figures of this server mean nothing
   say "building the server with the profile"
   build pgo
 }

@@ -46,7 +46,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     build the manual as a website in build/docs/site, and check its links;
                     --serve also shows it at http://127.0.0.1:4173
   package [--pgo]   build a Debian package, including the web page, in build/package; with --pgo,
-                    the server is optimised with a profile, which takes more than twice as long
+                    the server is optimised with a profile, which takes about four times as long
   build [PRESET]    configure and build: dev (default), release, asan, fuzz, or tsan (the lab only)
   sim [ARGS]        run the deterministic simulation: --seeds 10000 --from 1, --list-mutations
   explore [ARGS]    search for a schedule that breaks an invariant, then shrink, replay and draw it:
