@@ -2386,6 +2386,33 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/door/lists/{id}/names:
+    get:
+      tags: [admission]
+      operationId: listDoorNames
+      summary: The numbers and buyers' names of a show's paid orders.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/DoorName'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
   /api/door/look-up:
     post:
       tags: [admission]
@@ -4431,6 +4458,151 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/seller/orders:
+    get:
+      tags: [audience]
+      operationId: listSellerOrders
+      summary: The seller's paid orders, newest first.
+      description: |
+        Disputed orders are sorted by the deadline for the answer, and a standalone ticket's order by
+        the time of its listing. A resale whose money goes to the reseller is listed for the show's
+        seller only with `showId`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/OrdersShow'}
+        - {$ref: '#/components/parameters/OrdersStanding'}
+        - {$ref: '#/components/parameters/OrdersChannel'}
+        - {$ref: '#/components/parameters/OrdersFrom'}
+        - {$ref: '#/components/parameters/OrdersTo'}
+        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page. With a filter, it may be short or empty and still have a `Link` header.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
+  /api/admin/orders:
+    get:
+      tags: [operations]
+      operationId: listAllOrders
+      summary: Every seller's paid orders, newest first.
+      description: As GET /api/seller/orders, but `buyer` is empty, so nothing enters the audit log.
+      security: [{operator: []}]
+      parameters:
+        - {name: organisationId, in: query, description: Only this seller's orders., schema: {$ref: '#/components/schemas/Id'}}
+        - {$ref: '#/components/parameters/OrdersShow'}
+        - {$ref: '#/components/parameters/OrdersStanding'}
+        - {$ref: '#/components/parameters/OrdersChannel'}
+        - {$ref: '#/components/parameters/OrdersFrom'}
+        - {$ref: '#/components/parameters/OrdersTo'}
+        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page. It may be short or empty and still have a `Link` header.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
+  /api/orders/{id}/people:
+    get:
+      tags: [audience]
+      operationId: getOrderPeople
+      summary: An order with its buyer and the holders of its tickets.
+      description: |
+        For its seller and the operator, whose request enters the audit log. A reseller, and the
+        seller of a standalone ticket, get an empty `buyer` and no holders.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderPeople'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
+  /api/seller/dates:
+    get:
+      tags: [shows]
+      operationId: listSellerDates
+      summary: The seller's shows by start, with their sales.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {name: productionId, in: query, description: Only the dates of this production., schema: {$ref: '#/components/schemas/Id'}}
+        - {name: from, in: query, description: Only shows that end on this day or later., schema: {type: string, format: date}}
+        - {name: waitingRoom, in: query, description: Only shows that have a waiting room and are on sale or scheduled., schema: {type: boolean, enum: [true]}}
+        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page of at most 50.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/SellerDate'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
+  /api/seller/daily-sales:
+    get:
+      tags: [shows]
+      operationId: listDailySales
+      summary: The seller's sales on each of the last 30 days.
+      description: A refund is taken off the day of its sale. Resales do not count.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/DayZone'}
+      responses:
+        '200':
+          description: The days in order. The last one is today.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/DailySales'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
   /api/seller/orders/search:
     post:
       tags: [audience]
@@ -4438,7 +4610,7 @@ paths:
       summary: Find the seller's orders.
       description: >-
         `text` is a name or e-mail address that an order has, the whole e-mail address of an account,
-        the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the
+        an order's number, the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the
         gateway's id of a payment. It changes nothing.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -6059,6 +6231,12 @@ components:
     From: {name: from, in: query, required: true, description: The first day., schema: {type: string, format: date}}
     To: {name: to, in: query, required: true, description: The last day. A period has at most 366 days., schema: {type: string, format: date}}
     TimeZone: {name: timeZone, in: query, description: "An IANA name. By default that of the invoice details, or UTC.", schema: {type: string}}
+    DayZone: {name: timeZone, in: query, description: The IANA zone in which days are counted., schema: {type: string, default: UTC}}
+    OrdersShow: {name: showId, in: query, description: Only this show's orders., schema: {$ref: '#/components/schemas/Id'}}
+    OrdersStanding: {name: standing, in: query, schema: {type: string, enum: [paid, partly_refunded, refunded, refund_due, disputed, charged_back, no_tickets]}}
+    OrdersChannel: {name: channel, in: query, schema: {type: string, enum: [online, box_office]}}
+    OrdersFrom: {name: from, in: query, description: Only orders placed on this day or later., schema: {type: string, format: date}}
+    OrdersTo: {name: to, in: query, description: Only orders placed on this day or earlier., schema: {type: string, format: date}}
     Node:
       name: node
       in: path
@@ -6852,6 +7030,7 @@ components:
         ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has `ticket`.}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
+        orderNumber: {$ref: '#/components/schemas/OrderNumber', description: Present for a show.}
         total: {type: number, description: Present with `tickets`.}
         tickets:
           type: array
@@ -6905,10 +7084,11 @@ components:
         inAnotherWay: {type: boolean, description: Present if the operator paid it outside the gateway.}
     Sale:
       type: object
-      required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total, refunded,
-                 disputed, owed, payment, refunds, disputes]
+      required: [orderId, orderNumber, orderStatus, createdAt, holdUntil, currency, test, items, total,
+                 refunded, disputed, owed, payment, refunds, disputes]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
+        orderNumber: {$ref: '#/components/schemas/OrderNumber'}
         orderStatus: {$ref: '#/components/schemas/OrderStatus'}
         createdAt: {type: string, format: date-time}
         holdUntil: {type: string, format: date-time, description: "The order's deadline, extended during a challenge."}
@@ -7146,11 +7326,24 @@ components:
         paymentMethods: {type: array, items: {type: string}, description: Present if a payment's `token` may be a confirmation token of Stripe's Payment Element.}
     LegalPage: {type: object, required: [version, text, html], properties: {version: {$ref: '#/components/schemas/Id'}, text: {type: string}, html: {type: string}}}
     GiftTicket: {type: object, required: [id, title], properties: {id: {$ref: '#/components/schemas/Id'}, title: {type: string}, show: {$ref: '#/components/schemas/ShowFacts'}, showId: {$ref: '#/components/schemas/Id'}, section: {type: string}, row: {type: string}, seat: {type: string}}}
+    OrderNumber:
+      type: string
+      pattern: '^\d{5}-\d{5}$'
+      description: A short name for people. It is no secret, and two orders can rarely share one.
+      example: 48213-90571
+    OrderStanding:
+      type: string
+      description: >-
+        The first that applies. `cancelled`: it ended without a sale. `disputed`: a dispute or an
+        inquiry is open. `no_tickets`: no money went back, but no ticket is left.
+      enum: [cancelled, unpaid, disputed, refund_due, charged_back, refunded, partly_refunded, no_tickets, paid]
     FoundOrder:
       type: object
-      required: [orderId, orderStatus, createdAt, title, buyer, resale]
+      required: [orderId, orderNumber, orderStatus, standing, createdAt, title, buyer, resale]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
+        orderNumber: {$ref: '#/components/schemas/OrderNumber'}
+        standing: {$ref: '#/components/schemas/OrderStanding'}
         orderStatus: {$ref: '#/components/schemas/OrderStatus'}
         createdAt: {type: string, format: date-time}
         title: {type: string}
@@ -7164,12 +7357,71 @@ components:
           type: array
           description: Present for a show. General admission has null labels.
           items: {$ref: '#/components/schemas/OrderedPlace'}
+        showCancelled: {type: boolean}
+        offer: {type: boolean, description: Present if the waiting list placed the order.}
         code: {type: string, description: The code that it used.}
         discount: {type: number, description: What the code took off. Absent if nothing.}
         bookingFee: {type: number, description: The part of the total that is the seller's fee. Absent if none.}
         boxOffice: {$ref: '#/components/schemas/BoxOfficePayment', description: Present if the box office sold it.}
         taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
         tax: {type: number, description: The part of the total that is tax.}
+    OrderPeople:
+      type: object
+      required: [order, sellerId, holders]
+      properties:
+        order: {$ref: '#/components/schemas/FoundOrder'}
+        sellerId: {type: string}
+        holders:
+          type: array
+          description: One for each valid ticket.
+          items:
+            type: object
+            required: [ticketId, transferred]
+            properties:
+              ticketId: {$ref: '#/components/schemas/Id'}
+              transferred: {type: boolean, description: The buyer has given the ticket away.}
+              email: {type: string, description: Present if it was given to an open account.}
+              admittedAt: {type: string, format: date-time}
+    SellerDate:
+      type: object
+      required: [status, show]
+      properties:
+        status: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled]}
+        show: {$ref: '#/components/schemas/ShowFacts'}
+        productionId: {$ref: '#/components/schemas/Id'}
+        sales:
+          type: object
+          description: As in GET /api/shows/{id}/sales. Absent while it cannot be read.
+          required: [available, held, sold, checkedIn, orders, waiting, takings, refunded]
+          properties:
+            available: {type: integer}
+            held: {type: integer}
+            sold: {type: integer}
+            checkedIn: {type: integer}
+            orders: {type: integer}
+            waiting: {type: integer, description: Buyers on the waiting list.}
+            takings: {type: number}
+            refunded: {type: number}
+        queue:
+          type: object
+          description: Present with `waitingRoom=true`, unless it cannot be read.
+          required: [waiting, shopping]
+          properties: {waiting: {type: integer}, shopping: {type: integer}}
+    DailySales:
+      type: object
+      required: [date, tickets, takings]
+      properties:
+        date: {type: string, format: date}
+        tickets: {type: integer}
+        takings: {type: number}
+    DoorName:
+      type: object
+      required: [orderId, orderNumber, name]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        orderNumber: {$ref: '#/components/schemas/OrderNumber'}
+        name: {type: string, description: Empty if the buyer gave none or it was erased.}
+
     MessageForm:
       type: object
       required: [subject, text]
@@ -7913,6 +8165,7 @@ components:
         orderId: {$ref: '#/components/schemas/Id'}
         codeId: {$ref: '#/components/schemas/Id'}
         reference: {type: string, description: "As on the holder's ticket. Absent if the ticket is void."}
+        transferred: {type: boolean, description: Present if the buyer has given the ticket away.}
         title: {type: string}
         status: {type: string, enum: [valid, admitted, on_resale, void]}
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}

@@ -186,15 +186,16 @@ Validated<HistoryPage> read_history_page(const Request& request, const PageLimit
 
 void add_next_link(Response& response, const Request& request, std::string_view path,
                    const ListScope& scope, const std::optional<std::string>& next,
-                   const PageLimits& limits) {
+                   const PageLimits& limits, const Query& filters) {
   if (!next) return;
   const bool is_paged = request.query_param("after") || request.query_param("limit");
   const std::size_t rows = is_paged ? page_rows(request, limits) : limits.rows_max;
-  const Query query{{"limit", std::to_string(rows)},
-                    {"after", cursor_in(scope, *next)},
-                    {"sort", std::string{request.query_param("sort").value_or("")}},
-                    {"q", std::string{request.query_param("q").value_or("")}},
-                    {"consistency", std::string{request.query_param("consistency").value_or("")}}};
+  Query query{{"limit", std::to_string(rows)},
+              {"after", cursor_in(scope, *next)},
+              {"sort", std::string{request.query_param("sort").value_or("")}},
+              {"q", std::string{request.query_param("q").value_or("")}},
+              {"consistency", std::string{request.query_param("consistency").value_or("")}}};
+  query.insert(query.end(), filters.begin(), filters.end());
   response.header("Link", next_link(path, query));
 }
 

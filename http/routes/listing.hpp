@@ -59,7 +59,7 @@ struct HistoryPage {
 // For `page.next`, with the request's own ?q= and ?sort=.
 void add_next_link(Response& response, const Request& request, std::string_view path,
                    const ListScope& scope, const std::optional<std::string>& next,
-                   const PageLimits& limits);
+                   const PageLimits& limits, const Query& filters = {});
 
 [[nodiscard]] Response history_gone();    // 410: the cursor is of another history
 [[nodiscard]] Response unknown_cursor();  // 400

@@ -127,6 +127,10 @@ const std::vector<std::string>& page_paths() {
       "/imprint",
       "/terms",
       "/privacy",
+      "/office",
+      "/office/orders",
+      "/office/orders/:id",
+      "/door/guests",
   };
   return paths;
 }

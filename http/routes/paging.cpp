@@ -28,4 +28,20 @@ Paged::Result Paged::at(std::string_view path, const Context& context, const Req
                      context.options.pages);
 }
 
+Paged::Result FilteredPaged::operator()(const Context& context, const Request& request,
+                                        const UserId& owner) const {
+  ListScope scope = scope_of(context.history(), request, request.pattern, owner.text);
+  Query filters;
+  for (const std::string_view name : filter_names) {
+    filters.emplace_back(name, request.query_param(name).value_or(""));
+    scope.list += '\0' + filters.back().second;
+  }
+  PageLimits limits = context.options.pages;
+  limits.any_parameters = true;
+  auto paging =
+      read_paging({.has_large_rows = true}, request, request.pattern, std::move(scope), limits);
+  if (paging) paging->filters = std::move(filters);
+  return paging;
+}
+
 }  // namespace usher::http

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,11 +21,12 @@ struct Paging {
   ListScope scope;
   PageLimits limits;
   PageRequest wanted;
+  Query filters = {};  // which the next page keeps
 
   // Adds the Link header if there is a next page.
   void link(Response& response, const Request& request,
             const std::optional<std::string>& next) const {
-    add_next_link(response, request, path, scope, next, limits);
+    add_next_link(response, request, path, scope, next, limits, filters);
   }
 
   // The rows as an array, for the caller alone. `write` takes a JsonWriter and a row.
@@ -56,6 +58,15 @@ struct Paged {
   // For a list whose path has parameters.
   [[nodiscard]] Result at(std::string_view path, const Context& context, const Request& request,
                           std::string_view owner = {}) const;
+};
+
+// The same for a list with filters, whose values the caller checks. A cursor holds only for the
+// same filters.
+struct FilteredPaged {
+  std::span<const std::string_view> filter_names;
+
+  Paged::Result operator()(const Context& context, const Request& request,
+                           const UserId& owner) const;
 };
 
 // The input of a list of events.

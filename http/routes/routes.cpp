@@ -206,6 +206,7 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_guest_routes(routes);
   add_gift_routes(routes);
   add_support_routes(routes);
+  add_order_table_routes(routes);
   add_identity_routes(routes);
   add_address_routes(routes);
   add_event_routes(routes);

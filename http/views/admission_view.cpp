@@ -118,6 +118,7 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
   if (is_restricted_by(ticket, Ticket::Restriction::refund)) json.field("beingRefunded", true);
   if (const Ticket::Hold* sale = ticket.sale())
     json.field("orderId", sale->order.hex()).field("codeId", sale->code_id().hex());
+  if (ticket.sale() && ticket.sale()->transferred) json.field("transferred", true);
   if (const std::string reference = door_reference(keys, id, ticket); !reference.empty())
     json.field("reference", reference);
   write_occasion(json, ticket.listing.show, shows);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
@@ -203,6 +204,7 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
                          order.ticket},
               currency);
   write_sale_status(json, order, marks_test);
+  if (order.show) json.field("orderNumber", OrderNumber::of(id).text());
   if (order.show || lists_tickets) write_ordered_tickets(json, order, currency);
   write_occasion(json, order.show_id(), shows);
   json.end_object();

@@ -5,6 +5,7 @@
 
 #include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "http/views/invoices/invoice_view.hpp"
 #include "http/views/json_views.hpp"
@@ -270,7 +271,8 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   };
   const Order::Payment* payment = shown_payment(order);
   const SaleAmounts amounts = shown_amounts(order);
-  json.begin_object().field("orderId", id.hex()).field("orderStatus", http::name_of(order.status));
+  json.begin_object().field("orderId", id.hex()).field("orderNumber", OrderNumber::of(id).text());
+  json.field("orderStatus", http::name_of(order.status));
   json.field("createdAt", iso_time(order.placed_at))
       .field("holdUntil", iso_time(order.hold_until()));
   json.field("currency", currency.code).field("test", payment && payment->is_test());

@@ -326,6 +326,15 @@ class Shop(PlacementCase):
                 self.assertEqual([each["id"] for each in ok(node, "GET", path)], [show])
             for path in (f"/api/shows/{show}/sales", f"/api/door/lists/{show}"):
                 ok(node, "GET", path)
+            for path in (f"/api/seller/orders?showId={show}", f"/api/door/lists/{show}/names"):
+                [row] = ok(node, "GET", path)
+                self.assertEqual(row["orderId"], order)
+            found = ok(node, "POST", "/api/seller/orders/search", {"text": row["orderNumber"]})
+            self.assertEqual([each["orderId"] for each in found], [order])
+            [date] = ok(node, "GET", "/api/seller/dates")
+            self.assertEqual(date["sales"]["sold"], 6)
+            days = ok(node, "GET", "/api/seller/daily-sales")
+            self.assertGreaterEqual(sum(day["tickets"] for day in days), 6)
             self.assertEqual(len(ok(node, "GET", "/api/wallet/bought", headers=fan)), 6)
             self.assertIn(order, str(ok(node, "GET", "/api/users/me/export", headers=fan)))
             scan = {"code": ticket["code"]}

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "actors/market/domain/sales/order_number.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/public_event.hpp"
 #include "http/front/text.hpp"
@@ -26,6 +27,13 @@ void check_id(std::string_view text) {
   if (!id) return;
   demand(text.size() == 24);
   demand(TicketId::parse(id->hex()) == id);
+  const OrderNumber number = OrderNumber::of(OrderId{id->bytes()});
+  demand(OrderNumber::parse(number.text()) == number);
+}
+
+void check_order_number(std::string_view text) {
+  if (const auto number = OrderNumber::parse(text))
+    demand(number->second < OrderNumber::period_s && OrderNumber::parse(number->text()) == number);
 }
 
 void check_paging(const std::string& text) {
@@ -69,6 +77,7 @@ void check_conditions(const std::string& text) {
 int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string text{reinterpret_cast<const char*>(data), size};
   check_id(text);
+  check_order_number(text);
   check_paging(text);
   check_conditions(text);
   static_cast<void>(client_key(text));

@@ -37,14 +37,39 @@ TEST_CASE("test money never counts as a live show's takings") {
 
 TEST_CASE("a show's totals stay small however long it sells") {
   ShardTotals totals;
-  for (TimeMs minute = 0; minute < 20'000; ++minute)
-    totals.add(sale_at(new_year + minute * 60'000), 1);
+  for (TimeMs minute = 0; minute < 20'000; ++minute) {
+    Entry sale = sale_at(new_year + minute * 60'000);
+    sale.payee = {};  // leaves out the seller's totals, which the next test bounds
+    totals.add(sale, 1);
+  }
   const ShowSales sales = totals.sales_of(gala, false);
   CHECK(sales.orders == 20'000);
   CHECK(sales.bucket_ms == 21'600'000);
   CHECK(sales.buckets.size() == 56);
   CHECK(sales.buckets.front().tickets == 720);
   CHECK(totals.bytes() < 20'000);
+}
+
+TEST_CASE("a seller's recent sales take a bounded space") {
+  ShardTotals totals;
+  for (TimeMs minute = 0; minute < 200'000; ++minute)
+    totals.add(sale_at(new_year + minute * 60'000), 1);
+  CHECK(totals.bytes() < 270'000);
+}
+
+TEST_CASE("a seller's recent sales are summed by day, and older ones are forgotten") {
+  constexpr DurationMs day_ms = 86'400'000;
+  ShardTotals totals;
+  for (TimeMs day = 0; day < 400; ++day) totals.add(sale_at(new_year + day * day_ms), 1);
+  const TimeMs last = new_year + 399 * day_ms;
+  totals.add(sale_at(last + 900'000), 1);
+  totals.add(sale_at(last, PaymentMode::test), 1);
+  const std::vector starts{new_year, last - 29 * day_ms, last, last + 900'000};
+  std::vector<std::uint64_t> tickets;
+  for (const SalesBucket& each : totals.recent_sales_of(theatre, starts, /*counts_tests=*/false))
+    tickets.push_back(each.tickets);
+  CHECK(tickets == std::vector<std::uint64_t>{2 * 2, 2 * 29, 2, 2});
+  CHECK(totals.recent_sales_of(UserId{"other"}, starts, /*counts_tests=*/true).empty());
 }
 
 TEST_CASE("a month ends at midnight in UTC, and an entry can be taken back") {

@@ -6,9 +6,12 @@
 
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/accounts/address_streams.hpp"
+#include "actors/market/audience/order_streams.hpp"
+#include "actors/market/audience/order_table.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/seller_rows.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
@@ -40,10 +43,16 @@ struct FoundOrders {
     const Journal& journal = node.runtime.journal;
     ContactSearch search{seller, text, {}, AudienceService::found_max};
     if (show) search.slot = show->slot();
+    const auto number = OrderNumber::parse(text);
     std::set<OrderId> ids;
+    if (const auto typed = OrderId::parse(text)) ids.insert(*typed);
     for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
       if (!scan.covers(shard)) continue;
       auto found = node.totals.find_contacts(shard, search);
+      if (!found) return found;
+      ids.merge(*found);
+      if (!number) continue;
+      found = orders_numbered(journal, shard, *number);
       if (!found) return found;
       ids.merge(*found);
     }
@@ -65,12 +74,33 @@ struct FoundOrders {
       const ShardNumber shard = node.runtime.shards.shard_of(each->slot());
       if (!scan.covers(shard)) continue;
       const auto order = stored_aggregate<Order>(node.runtime.journal, shard, *each);
-      if (!order || !order->state) return failed_with(Failure::unavailable);
-      if (!is_searched(*order->state, seller, show)) continue;
+      const bool is_typed_id = OrderId::parse(text) == *each;
+      if (!order || (!order->state && !is_typed_id)) return failed_with(Failure::unavailable);
+      if (!order->state) continue;
+      const bool is_named = is_typed_id || OrderNumber::parse(text) == OrderNumber::of(*each);
+      if (!is_searched(*order->state, seller, show) &&
+          (show || !is_named || !is_sale_of(node.runtime.journal, *order->state, seller)))
+        continue;
       page.rows.push_back({*each, order->version, *order->state});
       scan.add_entry(raw_key(*each));
     }
     return page;
+  }
+};
+
+struct OrderTable {
+  static constexpr QueryId id = QueryNumber::order_table;
+  using Item = OrderRow;
+  OrderFilter filter;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const {
+    ListPlan result = paged(node.runtime.lists, page, keys_descending);
+    if (filter.show) result.shard = node.runtime.shards.shard_of(filter.show->slot());
+    return result;
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    return read_order_table(node.runtime.journal, filter, page, scan);
   }
 };
 
@@ -154,7 +184,7 @@ struct Movements {
 AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
     : queries_(queries), readers_(new Readers{queries.runtime(), totals}) {
   using namespace audience_query;
-  define_lists<FoundOrders, Addresses, Movements>(queries, *readers_);
+  define_lists<FoundOrders, OrderTable, Addresses, Movements>(queries, *readers_);
 }
 
 Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
@@ -162,6 +192,12 @@ Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
   if (!all_nodes_read_release_0_4()) return answered<Page<OrderRow>>(Page<OrderRow>{});
   return read_list(queries_, *readers_,
                    audience_query::FoundOrders{std::move(seller), std::move(text), show});
+}
+
+Task<Page<OrderRow>> AudienceService::orders(OrderFilter filter, PageRequest page) const {
+  if (!all_nodes_read_release_0_5()) return answered<Page<OrderRow>>(awaits_upgrade());
+  return read_list(queries_, *readers_,
+                   audience_query::OrderTable{std::move(filter), std::move(page)});
 }
 
 Task<Page<UserAddress>> AudienceService::addresses_of(std::vector<UserId> users) const {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/sales/order_filter.hpp"
 
 namespace usher {
 
@@ -47,8 +47,11 @@ class AudienceService {
   // Defines the queries. The arguments must outlive this object.
   AudienceService(RemoteQueries& queries, RunningTotals& totals);
 
-  // Orders for the seller's shows, by their contact, a document's number or a gateway's id.
+  // Orders for the seller's shows, by their number or contact, a document's number or a gateway's
+  // id. A number or an order's id also finds the seller's other sales.
   Task<Page<OrderRow>> find(UserId seller, std::string text, std::optional<ShowId> show) const;
+  // See order_table.hpp. It needs cluster version 14.
+  Task<Page<OrderRow>> orders(OrderFilter filter, PageRequest page) const;
   // Users without an open account are left out.
   Task<Page<UserAddress>> addresses_of(std::vector<UserId> users) const;
   // Oldest first.

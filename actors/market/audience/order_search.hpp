@@ -18,9 +18,10 @@ namespace usher {
 inline constexpr std::size_t reference_tickets_max = 250'000;
 
 // Orders for the seller's shows, newest first, and at most AudienceService::found_max. The text is
-// a name, an e-mail address, the id of an order or ticket, a ticket's code or door reference, a
-// document's number or a gateway's id. Without `show`, a door reference is looked for in the shows
-// that are not over. With it, the text may also be a seat. The operator names no seller.
+// a name, an e-mail address, an order's number, the id of an order or ticket, a ticket's code or
+// door reference, a document's number or a gateway's id. Without `show`, a door reference is looked
+// for in the shows that are not over. With it, the text may also be a seat. The operator names no
+// seller.
 Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
                                           std::optional<ShowId> show);
 

@@ -70,6 +70,22 @@ struct Months {
   }
 };
 
+struct RecentSales {
+  static constexpr QueryId id = QueryNumber::recent_sales;
+  using Item = SalesBucket;
+  UserId payee;
+  std::vector<TimeMs> starts;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const {
+    return {node.runtime.lists, "totals " + payee.text};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
+      return node.totals.recent_sales_of(shard, payee, starts);
+    });
+  }
+};
+
 struct UnpaidPayees {
   static constexpr QueryId id = QueryNumber::unpaid_payees;
   using Item = PayeeBalance;
@@ -213,14 +229,31 @@ LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, Paym
       readers_(new Readers{queries.runtime(), totals}),
       started_at_(queries.runtime().clock.now_ms()) {
   using namespace ledger_query;
-  define_lists<Months, UnpaidPayees, UnopenedOrders, BackupTimes, OrdersIn, OpenSteps, ShowOrders,
-               Lines>(queries, *readers_);
+  define_lists<Months, RecentSales, UnpaidPayees, UnopenedOrders, BackupTimes, OrdersIn, OpenSteps,
+               ShowOrders, Lines>(queries, *readers_);
 }
 
 Task<std::vector<MonthTotals>> LedgerService::months_of(std::optional<UserId> payee) const {
   const ledger_query::Months query{std::move(payee)};
   const auto page = co_await ledger_query::run(queries_, *readers_, query);
   co_return ledger_query::merged(page.rows);
+}
+
+Task<std::vector<SalesBucket>> LedgerService::recent_sales_of(UserId payee,
+                                                              std::vector<TimeMs> starts) const {
+  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
+  const ledger_query::RecentSales query{std::move(payee), starts};
+  const auto page = co_await read_list(queries_, *readers_, query);
+  std::vector<SalesBucket> sums;
+  sums.reserve(starts.size());
+  for (const TimeMs start : starts) sums.push_back({start, 0, {}});
+  for (std::size_t i = 0; i < page.rows.size(); ++i) {  // each shard gives all buckets, or none
+    SalesBucket& sum = sums[i % sums.size()];
+    sum.tickets += page.rows[i].tickets;
+    sum.takings.minor = std::min(sum.takings.minor + page.rows[i].takings.minor,
+                                 std::numeric_limits<std::int64_t>::max() / 2);
+  }
+  co_return sums;
 }
 
 // Sales and transfers are posted in different shards, so only the sum shows who is settled.

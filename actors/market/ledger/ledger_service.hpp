@@ -11,6 +11,7 @@
 #include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/ledger/totals/ledger_lines.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
+#include "actors/market/ledger/totals/show_sales.hpp"
 
 namespace usher {
 
@@ -25,6 +26,8 @@ class LedgerService {
 
   // Of the whole shop without a payee. One row for each month and mode, oldest first.
   Task<std::vector<MonthTotals>> months_of(std::optional<UserId> payee) const;
+  // One bucket for each start, as ShardTotals::recent_sales_of(). It needs cluster version 14.
+  Task<std::vector<SalesBucket>> recent_sales_of(UserId payee, std::vector<TimeMs> starts) const;
   // The payees who have a payable or a receivable balance, in the order of their ids.
   Task<std::vector<PayeeBalance>> unpaid_payees() const;
   // The payees with a payout step that is not finished.

@@ -1,5 +1,6 @@
 #include "actors/market/mail/mail_texts.hpp"
 
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/mail/mime.hpp"
 
 namespace usher {
@@ -246,6 +247,11 @@ class Letter {
               "If you did not create this account, do not confirm it, but choose a new password:") +
           url("/auth/forgot");
     return {say("You received a ticket: {title}"), body + wallet_link()};
+  }
+
+  [[nodiscard]] std::string number_line() const {
+    const auto id = OrderId::parse(request_.about);
+    return id ? line("The order number is {text}.", OrderNumber::of(*id).text()) : "";
   }
 
   [[nodiscard]] std::string order_line() const {
@@ -534,6 +540,7 @@ MailText Letter::text() const {
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
                    "\"{name}\", total {amount}.") +
+                  number_line() +
                   (details_.order.has_new_codes
                        ? line("The address of this order was corrected, so the codes and links in "
                               "earlier mail no longer work.")

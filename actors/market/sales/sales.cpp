@@ -20,21 +20,6 @@ constexpr Version relisted_version_min = 3;
 // A page of orders also ends once it has this many tickets, which bounds its size in bytes.
 constexpr std::size_t page_places_max = 20'000;
 
-// The cursor is the last key, in hex.
-Answered<Page<OrderRow>> read_orders(const Journal& journal, View view, std::string prefix,
-                                     const PageRequest& request, const ShardScan& scan = {},
-                                     Direction direction = Direction::descending) {
-  const RowQuery query{static_cast<std::uint8_t>(view), std::move(prefix), {}, direction};
-  std::size_t places = 0;
-  return read_view_page<Order, OrderRow>(
-      journal, query, request, scan,
-      [&] { return places >= std::max(page_places_max, request.limit); },
-      [&](const OrderRow& row) {
-        places += row.state.places();
-        return true;
-      });
-}
-
 // Returns false if they cannot be read.
 bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<OrderRow>& out) {
   std::optional<OrderId> holder;
@@ -57,6 +42,20 @@ bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<Orde
 }
 
 }  // namespace
+
+Answered<Page<OrderRow>> read_orders(const Journal& journal, View view, std::string prefix,
+                                     const PageRequest& request, const ShardScan& scan,
+                                     Direction direction) {
+  const RowQuery query{static_cast<std::uint8_t>(view), std::move(prefix), {}, direction};
+  std::size_t places = 0;
+  return read_view_page<Order, OrderRow>(
+      journal, query, request, scan,
+      [&] { return places >= std::max(page_places_max, request.limit); },
+      [&](const OrderRow& row) {
+        places += row.state.places();
+        return true;
+      });
+}
 
 Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                                                  const std::string& reference,

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "actors/market/core/numbers.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/runtime/shard_scan.hpp"
@@ -10,6 +11,11 @@
 
 namespace usher {
 
+// The orders in a view whose keys have the prefix. The cursor is the last key, in hex.
+[[nodiscard]] Answered<Page<OrderRow>> read_orders(const Journal& journal, View view,
+                                                   std::string prefix, const PageRequest& request,
+                                                   const ShardScan& scan = {},
+                                                   Direction direction = Direction::descending);
 // At most one row.
 [[nodiscard]] Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                                                                const std::string& reference,

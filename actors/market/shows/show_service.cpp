@@ -1,5 +1,6 @@
 #include "actors/market/shows/show_service.hpp"
 
+#include <map>
 #include <utility>
 
 #include "actors/market/core/door_tasks.hpp"
@@ -139,6 +140,51 @@ struct OfSeller {
   }
 };
 
+struct Dates {
+  static constexpr QueryId id = QueryNumber::dates_of_seller;
+  using Item = ShowRow;
+  DateFilter filter;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return paged(bulk_queue(node), page);
+  }
+  [[nodiscard]] bool accepts(const Show::State& show) const {
+    if (filter.queues_at) {
+      const Show::Status status = show.status(*filter.queues_at);
+      const bool sells = status == Show::Status::on_sale || status == Show::Status::scheduled;
+      if (!sells || show.details.waiting_room == 0) return false;
+    }
+    return !show.is_taken_down && show.details.occasion().end() > filter.ends_after &&
+           (!filter.production || (show.origin && show.origin->production == filter.production));
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const std::string after = from_hex(page.after.value_or("")).value_or("");
+    std::map<std::string, ShowRow> earliest;
+    bool has_more = false;
+    const auto take = [&](const Row&, RowState<Show>&& found) {
+      std::string key = search::show_row_key(found.key, found.state.details.starts_at);
+      if (key <= after || !accepts(found.state)) return;
+      found.state.details.description.clear();
+      earliest.emplace(std::move(key), ShowRow{found.key, found.version, std::move(found.state)});
+      if (earliest.size() <= page.limit) return;
+      earliest.erase(std::prev(earliest.end()));
+      has_more = true;
+    };
+    const auto rows = rows_in(View::shows_by_seller, owner_prefix(filter.seller));
+    if (!read_page_of<Show>(
+            node.journal(), rows, [] { return false; }, take, scan))
+      return failed_with(Failure::unavailable);
+    Page<Item> dates;
+    for (auto& [key, row] : earliest) {
+      dates.rows.push_back(std::move(row));
+      scan.add_entry(key);
+    }
+    if (has_more) dates.next = to_hex(earliest.rbegin()->first);
+    return dates;
+  }
+};
+
 struct Tickets {
   static constexpr QueryId id = QueryNumber::show_tickets;
   using Item = TicketRow;
@@ -217,7 +263,7 @@ struct Picture {
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers), recent_(std::make_shared<RecentShows>()) {
   using namespace show_query;
-  define_lists<Search, OfSeller, Tickets, Missed, PlanPiece, Picture>(queries, readers);
+  define_lists<Search, OfSeller, Dates, Tickets, Missed, PlanPiece, Picture>(queries, readers);
 }
 
 Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions options) const {
@@ -282,6 +328,11 @@ Task<Page<ShowRow>> ShowService::search(ShowSearch search) const {
 
 Task<Page<ShowRow>> ShowService::shows_of(UserId seller, PageRequest page) const {
   return read_list(queries_, readers_, show_query::OfSeller{std::move(seller), std::move(page)});
+}
+
+Task<Page<ShowRow>> ShowService::dates_of(DateFilter filter, PageRequest page) const {
+  if (!all_nodes_read_release_0_5()) return answered<Page<ShowRow>>(awaits_upgrade());
+  return read_list(queries_, readers_, show_query::Dates{std::move(filter), std::move(page)});
 }
 
 Task<Page<TicketRow>> ShowService::tickets_of(ShowId id, PageRequest page) const {

@@ -34,6 +34,13 @@ struct ShowSearch {
   PageRequest page;
 };
 
+struct DateFilter {
+  UserId seller;
+  std::optional<ProductionId> production;
+  TimeMs ends_after = 0;
+  std::optional<TimeMs> queues_at = {};  // only shows whose waiting room is in use at this time
+};
+
 struct MissedEdits {
   ShowId show;
   Version version = 0;
@@ -58,6 +65,9 @@ class ShowService {
   Task<Page<ShowRow>> search(ShowSearch search) const;
   // Newest first. A page of long shows may end early.
   Task<Page<ShowRow>> shows_of(UserId seller, PageRequest page) const;
+  // By start, without descriptions. It reads all of the seller's shows, and needs cluster
+  // version 14.
+  Task<Page<ShowRow>> dates_of(DateFilter filter, PageRequest page) const;
   // The tickets that were ever held, by place.
   Task<Page<TicketRow>> tickets_of(ShowId id, PageRequest page) const;
   // The shows that are not over, and whose tickets have missed a change. `page.limit` counts the

@@ -5,7 +5,9 @@
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/order_search.hpp"
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/bearer.hpp"
@@ -217,15 +219,36 @@ Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketR
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
 }
 
+// Without `show`, the list is that of the seller's standalone tickets.
+RouteTask<> refuse_other_door(Context& context, const StaffLink& link, std::optional<ShowId> show) {
+  if (link.staff.show && link.staff.show != show) co_return tl::unexpected{not_authorized()};
+  if (show && !link.staff.show)
+    co_await show_summary_for(context.call_by(link.staff.seller), Action::admit, *show);
+  co_return {};
+}
+
+// GET /api/door/lists/:id/names?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
+Reply list_names(Context& context, const Request& request, const StaffLink& link,
+                 const ShowId& show) {
+  co_await refuse_other_door(context, link, show);
+  const std::string path = "/api/door/lists/" + show.hex() + "/names";
+  const auto paging = co_await Paged{}.at(path, context, request, link.staff.seller.text);
+  const auto page = co_await page_from(context.market.ledger.paid_orders_of(show, paging.wanted));
+  const auto write = [](JsonWriter& json, const OrderRow& row) {
+    json.begin_object().field("orderId", row.id.hex());
+    json.field("orderNumber", OrderNumber::of(row.id).text());
+    json.field("name", row.state.contact.value_or(Contact{}).name).end_object();
+  };
+  co_return paging.response(request, page, write);
+}
+
 // GET /api/door/lists/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
 Reply list_tickets(Context& context, const Request& request, const StaffLink& link) {
   const std::string name{request.path_param("id")};
   const TicketSelection selection{TicketSelection::Kind::sold_by, link.staff.seller,
                                   ShowId::parse(name)};
   if (!selection.show && name != "standalone") co_return not_found();
-  if (link.staff.show && link.staff.show != selection.show) co_return not_authorized();
-  if (selection.show && !link.staff.show)
-    co_await show_summary_for(context.call_by(selection.user), Action::admit, *selection.show);
+  co_await refuse_other_door(context, link, selection.show);
   const std::string path = "/api/door/lists/" + name;
   const auto paging = co_await Paged{}.at(path, context, request, selection.user.text);
   auto page = co_await page_from(context.market.admission.tickets(selection, paging.wanted));
@@ -269,6 +292,8 @@ void add_check_in_routes(Routes& routes) {
       .on("DELETE", "/api/check-ins/:id", {check_in_routes::undo, check_in_routes::link_of},
           Conditions::judged)
       .on("GET", "/api/door/lists/:id", {check_in_routes::list_tickets, check_in_routes::link_of})
+      .on("GET", "/api/door/lists/:id/names",
+          {check_in_routes::list_names, check_in_routes::link_of, path_id<ShowId>})
       .on("POST", "/api/door/look-up",
           {check_in_routes::look_up, json_body, check_in_routes::link_of}, harmless_repeats);
 }

@@ -1,4 +1,4 @@
-// A seller's search for orders, and messages to a show's holders.
+// Messages to a show's holders.
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
@@ -6,65 +6,16 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
-#include "http/routes/accounts/access.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
-#include "http/routes/occasions.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/repeats.hpp"
-#include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/json_views.hpp"
-#include "http/views/occasion_view.hpp"
-#include "http/views/sale_view.hpp"
 
 namespace usher::http {
 namespace audience_routes {
 namespace {
-
-void write_found(JsonWriter& json, const OrderRow& row, const Addresses& addresses,
-                 const Occasions& shows, const Currency& currency) {
-  const Order::State& order = row.state;
-  const Contact contact = order.contact.value_or(Contact{});
-  const auto address = addresses.find(order.buyer);
-  json.begin_object().field("orderId", row.id.hex()).field("orderStatus", name_of(order.status));
-  json.field("createdAt", iso_time(order.placed_at)).field("title", order.ticket.title);
-  json.key("buyer").begin_object().field("id", order.buyer.text).field("name", contact.name);
-  json.field("email", address == addresses.end() ? contact.email : address->second).end_object();
-  json.field("resale", order.resale.has_value());
-  if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
-  write_ordered_tickets(json, order, currency);
-  write_occasion(json, order.show_id(), shows);
-  json.end_object();
-}
-
-Reply found_orders(Context& context, const JsonValue& body, UserId seller) {
-  const auto wanted = co_await read_order_search(body);
-  const Invocation call = context.call_by({});
-  const auto rows = co_await search_orders(call, seller, wanted.text, wanted.show);
-  std::set<UserId> buyers;
-  for (const OrderRow& row : rows) buyers.insert(row.state.buyer);
-  const auto addresses = co_await addresses_of(call, std::move(buyers));
-  const Occasions shows = co_await occasions_for(context, rows);
-  const auto write = [&](JsonWriter& json, const OrderRow& row) {
-    write_found(json, row, addresses, shows, context.options.currency());
-  };
-  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write); }));
-}
-
-// POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
-// It changes nothing. It is a POST so that no name or address is in a log.
-Reply search(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
-  co_return co_await found_orders(context, body, seller);
-}
-
-// POST /api/admin/orders/search {text, showId?, reason}  ->  200 | 400 | 401 | 503
-Reply search_all(Context& context, const Request& request) {
-  co_await refuse_unless_audited(context, request, AuditAction::search_orders, "");
-  const auto body = co_await form_body(context, request);
-  const UserId any_seller;
-  co_return co_await found_orders(context, body, any_seller);
-}
 
 Response messages_response(const Context& context, int status, const Show::State& show) {
   const auto write = [](JsonWriter& json, const ShowMessage& message) {
@@ -136,9 +87,6 @@ void add_audience_routes(Routes& routes) {
   using namespace audience_routes;
   const Route post_message_route{post_message, draft_in};
   routes
-      .on("POST", "/api/seller/orders/search",
-          {search, form_body, allowed_to(Action::view_sale, seller_for)}, harmless_repeats)
-      .on("POST", "/api/admin/orders/search", search_all, harmless_repeats)
       .on("GET", "/api/shows/:id/messages",
           {list_messages, allowed_to(Action::manage_show, own_show)})
       .on("POST", "/api/shows/:id/messages", post_message_route, replayed_by(post_message_route))

@@ -82,6 +82,7 @@ void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);
 void add_seat_import_routes(Routes& routes);
 void add_show_sales_routes(Routes& routes);
+void add_overview_routes(Routes& routes);
 void add_seat_mark_routes(Routes& routes);
 void add_production_routes(Routes& routes);
 void add_picture_routes(Routes& routes);

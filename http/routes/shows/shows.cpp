@@ -162,6 +162,7 @@ void add_show_routes(Routes& routes) {
   add_show_seat_routes(routes);
   add_seat_import_routes(routes);
   add_show_sales_routes(routes);
+  add_overview_routes(routes);
   add_seat_mark_routes(routes);
   add_production_routes(routes);
   add_picture_routes(routes);

@@ -242,13 +242,17 @@ std::string show_schema_json(const ShowView& view, const std::string& origin) {
   });
 }
 
+void write_sales_totals(JsonWriter& json, const ShowView& view, const ShowSales& sales) {
+  write_quota_counts(json, view.availability->total);
+  json.field("checkedIn", sales.checked_in).field("orders", sales.orders);
+  json.field("waiting", view.availability->waiting);
+  json.key("takings").raw(to_decimal(sales.takings, view.currency));
+  json.key("refunded").raw(to_decimal(sales.refunded, view.currency));
+}
+
 std::string show_sales_json(const ShowView& view, const ShowSales& sales) {
   return json_of([&](JsonWriter& json) {
-    write_quota_counts(json.begin_object(), view.availability->total);
-    json.field("checkedIn", sales.checked_in).field("orders", sales.orders);
-    json.field("waiting", view.availability->waiting);
-    json.key("takings").raw(to_decimal(sales.takings, view.currency));
-    json.key("refunded").raw(to_decimal(sales.refunded, view.currency));
+    write_sales_totals(json.begin_object(), view, sales);
     json.key("categories").begin_array();
     for (std::size_t i = 0; i < view.show.categories.size(); ++i) {
       json.begin_object().field("name", view.show.categories[i].name);

@@ -46,7 +46,8 @@ void write_sale_rules(JsonWriter& json, const ShowView& view);
 void write_categories(JsonWriter& json, const ShowView& view);
 // A schema.org Event. `origin` is the shop's, or empty.
 [[nodiscard]] std::string show_schema_json(const ShowView& view, const std::string& origin);
-// Needs the availability.
+// These need the availability.
+void write_sales_totals(JsonWriter& json, const ShowView& view, const ShowSales& sales);
 [[nodiscard]] std::string show_sales_json(const ShowView& view, const ShowSales& sales);
 
 }  // namespace usher::http

@@ -3,7 +3,7 @@ import datetime
 import functools
 
 from call import Call, has, includes
-from route_case import NUMBERS, TITLE, WIDE, category, eventually, longest_address
+from route_case import NUMBERS, OPERATOR, TITLE, WIDE, category, eventually, longest_address
 
 TODAY = datetime.datetime.now(datetime.UTC).date()
 PERIOD = f"?from={TODAY - datetime.timedelta(364)}&to={TODAY + datetime.timedelta(1)}"
@@ -170,6 +170,41 @@ def search_orders(shop):
     order = cash_sale(shop)
     return Call(shop, shop.seller.session, body={"text": TITLE, "showId": shop.common_show},
                 wanted=includes({"orderId": order}))
+
+
+def list_seller_orders(shop):
+    order = cash_sale(shop)
+    return Call(shop, shop.seller.session, query=f"{PERIOD}&channel=box_office&limit=200",
+                wanted=includes({"orderId": order}))
+
+
+def list_all_orders(shop):
+    order = cash_sale(shop)
+    return Call(shop, OPERATOR, query=f"{PERIOD}&standing=paid&limit=200",
+                wanted=includes({"orderId": order}))
+
+
+def get_order_people(shop):
+    return Call(shop, shop.seller.session, args=(shop.large_sale[2],),
+                wanted={"holders": [...] * 100})
+
+
+def list_door_names(shop):
+    order = cash_sale(shop)
+    return Call(shop, shop.seller.session, args=(shop.common_show,),
+                wanted=includes({"orderId": order, "name": TITLE}))
+
+
+def list_seller_dates(shop):
+    assert shop.common_show
+    return Call(shop, shop.seller.session, query="?limit=200", cpu_s=3,
+                wanted=includes({"show": {"title": TITLE}}))
+
+
+def list_daily_sales(shop):
+    assert shop.large_sale
+    return Call(shop, shop.seller.session, query="?timeZone=America/Argentina/Buenos_Aires",
+                wanted=[...] * 30)
 
 
 def message_call(shop, **fields):

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "actors/market/audience/audience_service.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/events/delivery/subscription_row_format.hpp"
@@ -133,6 +134,9 @@ struct QueriedShop : ShopCluster {
         pages<UnsettledRow>(std::bind_front(&OrderService::unsettled, &entry().orders));
     all["sales"] = pages<OrderRow>(std::bind_front(&PaymentService::sales_of, &money, the_seller));
     all["all orders"] = pages<OrderRow>(std::bind_front(&PaymentService::all_orders, &money));
+    for (const UserId& seller : {the_seller, UserId{}})
+      all["table " + seller.text] = pages<OrderRow>(
+          std::bind_front(&AudienceService::orders, &entry().audience, OrderFilter{seller}));
     all["tokens"] = pages<TokenRow>(std::bind_front(&SubscriptionDoor::tokens, &services()));
     all["subscriptions"] = one(services().subscriptions({}));
     all["log ends"] = one(services().end_of_log());

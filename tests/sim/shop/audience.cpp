@@ -1,7 +1,8 @@
-// Messages to a show's holders, and the seller's search for orders.
+// Messages to a show's holders, and the seller's table and search of orders.
 #include <algorithm>
 
 #include "actors/market/audience/order_search.hpp"
+#include "actors/market/domain/sales/order_number.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -46,6 +47,38 @@ void compare_messages(Shop& shop) {
   }
 }
 
+static Task<std::multiset<OrderId>> whole_table(Invocation call, OrderFilter filter) {
+  std::multiset<OrderId> ids;
+  PageRequest wanted{3, {}};
+  do {
+    const auto page = co_await call.market.audience.orders(filter, wanted);
+    for (const OrderRow& row : page.rows) ids.insert(row.id);
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return ids;
+}
+
+// Every paid order is once in its show's table, and the newest is found by its number.
+static Story compare_table(Shop& shop, const ShowFacts& show) {
+  const OrderFilter filter{show.seller, show.id};
+  const auto table = co_await attempt(shop.client.call(show.seller, whole_table, filter));
+  std::optional<OrderId> newest;
+  for (const auto& [id, sale] : shop.books.sales) {
+    if (sale.show != &show || sale.is_lost) continue;
+    shop.expect(table.value().count(id) == (sale.is_paid ? 1 : 0), "search",
+                "the table differs from the paid orders" + shop.notes[id]);
+    if (sale.is_paid) newest = id;
+  }
+  if (!newest) co_return Done{};
+  const std::string number = OrderNumber::of(*newest).text();
+  const std::optional<ShowId> any;
+  const auto rows =
+      co_await attempt(shop.client.call(show.seller, search_orders, show.seller, number, any));
+  shop.expect(std::ranges::count(rows.value(), *newest, &OrderRow::id) == 1, "search",
+              "a number does not find its order");
+  co_return Done{};
+}
+
 Story search_for_sales(Shop& shop) {
   const std::string name = "visitor";
   const std::optional<ShowId> any;
@@ -58,6 +91,7 @@ Story search_for_sales(Shop& shop) {
         co_await attempt(shop.client.call(show.seller, search_orders, show.seller, name, any));
     for (const OrderRow& row : rows.value()) found.insert(row.id);
     shop.expect(found == sold, "search", "a name does not find exactly the seller's cash sales");
+    co_await compare_table(shop, show);
   }
   co_return Done{};
 }

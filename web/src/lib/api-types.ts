@@ -1364,6 +1364,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/door/lists/{id}/names": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The numbers and buyers' names of a show's paid orders. */
+        get: operations["listDoorNames"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/door/look-up": {
         parameters: {
             query?: never;
@@ -2688,6 +2705,106 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/seller/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The seller's paid orders, newest first.
+         * @description Disputed orders are sorted by the deadline for the answer, and a standalone ticket's order by
+         *     the time of its listing. A resale whose money goes to the reseller is listed for the show's
+         *     seller only with `showId`.
+         */
+        get: operations["listSellerOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Every seller's paid orders, newest first.
+         * @description As GET /api/seller/orders, but `buyer` is empty, so nothing enters the audit log.
+         */
+        get: operations["listAllOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/people": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An order with its buyer and the holders of its tickets.
+         * @description For its seller and the operator, whose request enters the audit log. A reseller, and the
+         *     seller of a standalone ticket, get an empty `buyer` and no holders.
+         */
+        get: operations["getOrderPeople"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/dates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's shows by start, with their sales. */
+        get: operations["listSellerDates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/daily-sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The seller's sales on each of the last 30 days.
+         * @description A refund is taken off the day of its sale. Resales do not count.
+         */
+        get: operations["listDailySales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/seller/orders/search": {
         parameters: {
             query?: never;
@@ -2699,7 +2816,7 @@ export interface paths {
         put?: never;
         /**
          * Find the seller's orders.
-         * @description `text` is a name or e-mail address that an order has, the whole e-mail address of an account, the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the gateway's id of a payment. It changes nothing.
+         * @description `text` is a name or e-mail address that an order has, the whole e-mail address of an account, an order's number, the id of an order or ticket, a seat, a ticket's number, code or short reference, an invoice number, or the gateway's id of a payment. It changes nothing.
          */
         post: operations["searchOrders"];
         delete?: never;
@@ -4389,6 +4506,8 @@ export interface components {
             ticketStatus?: "void" | "relisted" | "resold";
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
+            /** @description Present for a show. */
+            orderNumber?: components["schemas"]["OrderNumber"];
             /** @description Present with `tickets`. */
             total?: number;
             /** @description Present for a show; `ticket` is the first. General admission has null labels. */
@@ -4443,6 +4562,7 @@ export interface components {
         };
         Sale: {
             orderId: components["schemas"]["Id"];
+            orderNumber: components["schemas"]["OrderNumber"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -4755,8 +4875,20 @@ export interface components {
             row?: string;
             seat?: string;
         };
+        /**
+         * @description A short name for people. It is no secret, and two orders can rarely share one.
+         * @example 48213-90571
+         */
+        OrderNumber: string;
+        /**
+         * @description The first that applies. `cancelled`: it ended without a sale. `disputed`: a dispute or an inquiry is open. `no_tickets`: no money went back, but no ticket is left.
+         * @enum {string}
+         */
+        OrderStanding: "cancelled" | "unpaid" | "disputed" | "refund_due" | "charged_back" | "refunded" | "partly_refunded" | "no_tickets" | "paid";
         FoundOrder: {
             orderId: components["schemas"]["Id"];
+            orderNumber: components["schemas"]["OrderNumber"];
+            standing: components["schemas"]["OrderStanding"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -4774,6 +4906,9 @@ export interface components {
             total?: number;
             /** @description Present for a show. General admission has null labels. */
             tickets?: components["schemas"]["OrderedPlace"][];
+            showCancelled?: boolean;
+            /** @description Present if the waiting list placed the order. */
+            offer?: boolean;
             /** @description The code that it used. */
             code?: string;
             /** @description What the code took off. Absent if nothing. */
@@ -4786,6 +4921,55 @@ export interface components {
             taxRate?: number;
             /** @description The part of the total that is tax. */
             tax?: number;
+        };
+        OrderPeople: {
+            order: components["schemas"]["FoundOrder"];
+            sellerId: string;
+            /** @description One for each valid ticket. */
+            holders: {
+                ticketId: components["schemas"]["Id"];
+                /** @description The buyer has given the ticket away. */
+                transferred: boolean;
+                /** @description Present if it was given to an open account. */
+                email?: string;
+                /** Format: date-time */
+                admittedAt?: string;
+            }[];
+        };
+        SellerDate: {
+            /** @enum {string} */
+            status: "draft" | "scheduled" | "on_sale" | "stopped" | "ended" | "cancelled";
+            show: components["schemas"]["ShowFacts"];
+            productionId?: components["schemas"]["Id"];
+            /** @description As in GET /api/shows/{id}/sales. Absent while it cannot be read. */
+            sales?: {
+                available: number;
+                held: number;
+                sold: number;
+                checkedIn: number;
+                orders: number;
+                /** @description Buyers on the waiting list. */
+                waiting: number;
+                takings: number;
+                refunded: number;
+            };
+            /** @description Present with `waitingRoom=true`, unless it cannot be read. */
+            queue?: {
+                waiting: number;
+                shopping: number;
+            };
+        };
+        DailySales: {
+            /** Format: date */
+            date: string;
+            tickets: number;
+            takings: number;
+        };
+        DoorName: {
+            orderId: components["schemas"]["Id"];
+            orderNumber: components["schemas"]["OrderNumber"];
+            /** @description Empty if the buyer gave none or it was erased. */
+            name: string;
         };
         MessageForm: {
             subject: string;
@@ -5619,6 +5803,8 @@ export interface components {
             codeId: components["schemas"]["Id"];
             /** @description As on the holder's ticket. Absent if the ticket is void. */
             reference?: string;
+            /** @description Present if the buyer has given the ticket away. */
+            transferred?: boolean;
             title: string;
             /** @enum {string} */
             status: "valid" | "admitted" | "on_resale" | "void";
@@ -6553,6 +6739,16 @@ export interface components {
         To: string;
         /** @description An IANA name. By default that of the invoice details, or UTC. */
         TimeZone: string;
+        /** @description The IANA zone in which days are counted. */
+        DayZone: string;
+        /** @description Only this show's orders. */
+        OrdersShow: components["schemas"]["Id"];
+        OrdersStanding: "paid" | "partly_refunded" | "refunded" | "refund_due" | "disputed" | "charged_back" | "no_tickets";
+        OrdersChannel: "online" | "box_office";
+        /** @description Only orders placed on this day or later. */
+        OrdersFrom: string;
+        /** @description Only orders placed on this day or earlier. */
+        OrdersTo: string;
         /** @description Node number. */
         Node: number;
         /** @description 24 hex digits; anything else is 404. */
@@ -10003,6 +10199,46 @@ export interface operations {
             default: components["responses"]["Refused"];
         };
     };
+    listDoorNames: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoorName"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
     lookUpTickets: {
         parameters: {
             query?: never;
@@ -12974,6 +13210,204 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSellerOrders: {
+        parameters: {
+            query?: {
+                /** @description Only this show's orders. */
+                showId?: components["parameters"]["OrdersShow"];
+                standing?: components["parameters"]["OrdersStanding"];
+                channel?: components["parameters"]["OrdersChannel"];
+                /** @description Only orders placed on this day or later. */
+                from?: components["parameters"]["OrdersFrom"];
+                /** @description Only orders placed on this day or earlier. */
+                to?: components["parameters"]["OrdersTo"];
+                /** @description The IANA zone in which days are counted. */
+                timeZone?: components["parameters"]["DayZone"];
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. With a filter, it may be short or empty and still have a `Link` header. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FoundOrder"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listAllOrders: {
+        parameters: {
+            query?: {
+                /** @description Only this seller's orders. */
+                organisationId?: components["schemas"]["Id"];
+                /** @description Only this show's orders. */
+                showId?: components["parameters"]["OrdersShow"];
+                standing?: components["parameters"]["OrdersStanding"];
+                channel?: components["parameters"]["OrdersChannel"];
+                /** @description Only orders placed on this day or later. */
+                from?: components["parameters"]["OrdersFrom"];
+                /** @description Only orders placed on this day or earlier. */
+                to?: components["parameters"]["OrdersTo"];
+                /** @description The IANA zone in which days are counted. */
+                timeZone?: components["parameters"]["DayZone"];
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. It may be short or empty and still have a `Link` header. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FoundOrder"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getOrderPeople: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderPeople"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSellerDates: {
+        parameters: {
+            query?: {
+                /** @description Only the dates of this production. */
+                productionId?: components["schemas"]["Id"];
+                /** @description Only shows that end on this day or later. */
+                from?: string;
+                /** @description Only shows that have a waiting room and are on sale or scheduled. */
+                waitingRoom?: true;
+                /** @description The IANA zone in which days are counted. */
+                timeZone?: components["parameters"]["DayZone"];
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of at most 50. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SellerDate"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listDailySales: {
+        parameters: {
+            query?: {
+                /** @description The IANA zone in which days are counted. */
+                timeZone?: components["parameters"]["DayZone"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The days in order. The last one is today. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DailySales"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];

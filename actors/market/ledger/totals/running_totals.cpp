@@ -173,6 +173,14 @@ Answered<ShowSales> RunningTotals::sales_of(const ShowId& show) {
               });
 }
 
+Answered<std::vector<SalesBucket>> RunningTotals::recent_sales_of(ShardNumber shard,
+                                                                  const UserId& payee,
+                                                                  std::span<const TimeMs> starts) {
+  return read(shard, [&](const Followed& followed) {
+    return followed.books.value.totals.recent_sales_of(payee, starts, counts_tests_);
+  });
+}
+
 Answered<std::set<OrderId>> RunningTotals::find_contacts(ShardNumber shard,
                                                          const ContactSearch& search) {
   return read(

@@ -10,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <set>
+#include <span>
 #include <type_traits>
 #include <vector>
 
@@ -50,6 +51,9 @@ class RunningTotals {
   [[nodiscard]] Answered<std::vector<OrderId>> unopened_orders(ShardNumber shard,
                                                                std::size_t limit);
   [[nodiscard]] Answered<ShowSales> sales_of(const ShowId& show);
+  [[nodiscard]] Answered<std::vector<SalesBucket>> recent_sales_of(ShardNumber shard,
+                                                                   const UserId& payee,
+                                                                   std::span<const TimeMs> starts);
   [[nodiscard]] Answered<std::set<OrderId>> find_contacts(ShardNumber shard,
                                                           const ContactSearch& search);
   // The show's tickets that their holders offer now, by place. It reads at most `examined_max`.

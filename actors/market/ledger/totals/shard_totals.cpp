@@ -11,6 +11,7 @@ namespace usher {
 namespace {
 
 constexpr DurationMs totals_day_ms = 86'400'000;
+constexpr DurationMs quarter_hour_ms = 900'000;
 
 // Up to a day, each width is a multiple of the one before.
 DurationMs bucket_width(DurationMs span) {
@@ -66,13 +67,20 @@ void ShardTotals::add(const Entry& entry, std::int64_t sign) {
     add_to(months);
     payee_months_ += months.size();
   }
-  if (!is_sale || !source->is_for_show || source->is_resale) return;
-  Takings& takings =
-      shows_[show_of(source->ticket)].takings[entry.mode == PaymentMode::live ? 0 : 1];
+  if (!is_sale || source->is_resale) return;
+  const std::size_t mode = entry.mode == PaymentMode::live ? 0 : 1;
+  const Bucket sold{sign * source->tickets, sign * takings_in(Balances{entry.postings})};
+  if (!entry.payee.text.empty()) {
+    auto& quarters = recent_[entry.payee.text].at(mode);
+    quarters[source->paid_at - source->paid_at % quarter_hour_ms].add(sold);
+    const TimeMs oldest = quarters.rbegin()->first - ShowSales::recent_days_kept * totals_day_ms;
+    quarters.erase(quarters.begin(), quarters.lower_bound(oldest));
+  }
+  if (!source->is_for_show) return;
+  Takings& takings = shows_[show_of(source->ticket)].takings.at(mode);
   takings.orders += orders;
   takings.money.add(entry.postings, sign);
-  takings.add(source->paid_at,
-              {sign * source->tickets, sign * takings_in(Balances{entry.postings})});
+  takings.add(source->paid_at, sold);
 }
 
 std::vector<MonthTotals> ShardTotals::months_of(const UserId* payee) const {
@@ -133,12 +141,32 @@ ShowSales ShardTotals::sales_of(const ShowId& show, bool counts_tests) const {
   return sales;
 }
 
+std::vector<SalesBucket> ShardTotals::recent_sales_of(const UserId& payee,
+                                                      std::span<const TimeMs> starts,
+                                                      bool counts_tests) const {
+  const auto found = recent_.find(payee.text);
+  if (found == recent_.end()) return {};
+  std::vector<Bucket> sums(starts.size());
+  for (const auto& quarters : std::span{found->second}.first(counts_tests ? 2 : 1))
+    for (const auto& [from, sold] : quarters)
+      if (const auto next = std::ranges::upper_bound(starts, from); next != starts.begin())
+        sums[static_cast<std::size_t>(next - starts.begin()) - 1].add(sold);
+  std::vector<SalesBucket> buckets;
+  buckets.reserve(sums.size());
+  for (const Bucket& sum : sums)
+    buckets.push_back(
+        {starts[buckets.size()], static_cast<std::uint64_t>(sum.tickets), Money{sum.takings}});
+  return buckets;
+}
+
 std::size_t ShardTotals::bytes() const {
   constexpr std::size_t node_bytes = 64;
   std::size_t sum = payees_.size() * 2 * node_bytes + payee_months_ * (sizeof(Month) + node_bytes);
   for (const auto& [id, show] : shows_)
     sum += sizeof show + (show.takings[0].buckets.size() + show.takings[1].buckets.size()) *
                              (sizeof(Bucket) + node_bytes);
+  for (const auto& [payee, modes] : recent_)
+    sum += 2 * node_bytes + (modes[0].size() + modes[1].size()) * (sizeof(Bucket) + node_bytes);
   return sum;
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,11 +27,16 @@ class ShardTotals {
   [[nodiscard]] std::vector<PayeeBalance> unpaid_payees(PaymentMode mode, const std::string& after,
                                                         std::size_t limit) const;
   [[nodiscard]] ShowSales sales_of(const ShowId& show, bool counts_tests) const;
+  // One bucket for each of the ascending `starts`, which are whole quarters of an hour. The last
+  // has no end. Resales do not count.
+  [[nodiscard]] std::vector<SalesBucket> recent_sales_of(const UserId& payee,
+                                                         std::span<const TimeMs> starts,
+                                                         bool counts_tests) const;
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 
   bool operator==(const ShardTotals&) const = default;
   friend auto fields(As<ShardTotals> auto& x) {
-    return std::tie(x.payees_, x.shop_, x.shows_, x.payee_months_);
+    return std::tie(x.payees_, x.shop_, x.shows_, x.payee_months_, x.recent_);
   }
 
  private:
@@ -46,6 +52,7 @@ class ShardTotals {
     std::int64_t tickets = 0;
     std::int64_t takings = 0;
     void add(const Bucket& more);
+    bool operator==(const Bucket&) const = default;
   };
   // The buckets widen as the sale goes on, so their number is bounded.
   struct Takings {
@@ -69,6 +76,9 @@ class ShardTotals {
   Months shop_;
   std::map<ShowId, ShowTotals> shows_;
   std::size_t payee_months_ = 0;
+  // By payee, for live and test money, and by the quarter of an hour in which they were paid. That
+  // unit fits the days of every time zone.
+  std::map<std::string, std::array<std::map<TimeMs, Bucket>, 2>> recent_;
 };
 
 }  // namespace usher

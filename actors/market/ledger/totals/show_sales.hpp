@@ -17,7 +17,8 @@ struct SalesBucket {
 
 struct ShowSales {
   static constexpr std::int64_t buckets_max = 120;
-  std::uint64_t orders = 0;  // paid
+  static constexpr std::int64_t recent_days_kept = 32;  // of all of a seller's sales
+  std::uint64_t orders = 0;                             // paid
   std::uint64_t checked_in = 0;
   Money takings;  // paid, less lost disputes and refunds, also those still owed
   Money refunded;
