@@ -71,6 +71,7 @@ def javascript_checks(files: list[Path]) -> Iterator[Check]:
     if inside := [file for file in files if file.is_relative_to("web")]:
         paths = [file.relative_to("web") for file in inside]
         yield Check(inside, partial(eslint, *paths, folder=Path("web")))
+        yield Check(inside, partial(run, tools / "prettier", "--check", *paths, folder=Path("web")))
     if outside := [file for file in files if not file.is_relative_to("web")]:
         yield Check(outside, partial(eslint, "--config=web/scripts/eslint.outside.mjs", *outside))
     if typed := [file for file in files if "ts" in file.suffix and not is_test(file)

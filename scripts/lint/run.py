@@ -17,7 +17,7 @@ PROGRAMS = {"c++": [clang_tidy.PROGRAM], "python": ["flake8", "mypy"], "shell": 
 # The names of each language's configuration files. packages.txt and the lock files stand for the
 # versions of the other tools and of the libraries.
 SETTINGS = {"c++": [".clang-tidy", "awaits.yaml"], "python": [".flake8", ".mypy.ini"],
-            "javascript": ["tsconfig.json", "package-lock.json"]}
+            "javascript": ["tsconfig.json", "package-lock.json", ".prettierrc.json"]}
 # These are linted although they are in the baseline.
 ALWAYS_LINTED = ("web/", "dev", ".ci/", "deploy/debian/")
 

@@ -144,10 +144,10 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   await sees(south.page, '4 waiting to be sent');
   expect(await scan(south.page, passes[5]?.code)).toMatch(/^Refused\s+Already admitted/);
   expect(await scan(south.page, passes[6]?.code?.slice(0, 50).padEnd(146, 'A'))).toMatch(/signature is not valid/);
-  await south.page.getByLabel('Door reference, e-mail').fill(passes[6]?.reference?.toLowerCase() ?? '');
+  await south.page.getByLabel('Name, door reference').fill(passes[6]?.reference?.toLowerCase() ?? '');
   await press(south.page, 'Look up');
   await press(south.page, 'Admit');
-  await south.page.getByLabel('Door reference, e-mail').focus();
+  await south.page.getByLabel('Name, door reference').focus();
   expect(await scan(south.page, passes[6]?.code)).toMatch(/^Refused\s+Already admitted/);
 
   let isBusy = true;

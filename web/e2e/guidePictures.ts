@@ -8,7 +8,7 @@ import { approve, openShop } from './payments/scene';
 import { Caller, type Shop } from './payments/shop';
 import { openBrowser, Visitor } from './support/browser';
 import { Client, password } from './support/client';
-import { chooseSeats, enterInvoiceDetails, enterTwelveNights, fill, importPlan, press, sees } from './support/season';
+import { chooseSeats, enterInvoiceDetails, enterTwelveNights, fill, importPlan, openTab, press, sees } from './support/season';
 
 const desk = { width: 1000, height: 540 }; // a map's height follows the window's
 const margin = 16;
@@ -68,6 +68,8 @@ test('a first production', async () => {
   await keep('production-seats', heading(page, 'House seats and marked seats'), page.getByRole('button', { name: 'Zoom in' }));
   await press(page, 'Publish all dates');
   await sees(page, 'Dates on sale: 12 of 12');
+  await openTab(page, 'Dates and sales');
+  await sees(page, /^0 of/);
   await keep('production-on-sale', page.getByRole('heading', { level: 1 }), region(page, 'Dates'));
 });
 
@@ -82,7 +84,7 @@ test('an on-sale, the door and the end of the month', async () => {
   await api.send('POST', `/api/shows/${showId}/publish`);
 
   // The form is not saved, so the sale stays open.
-  await owner.goto(`/shows/${showId}/manage`);
+  await owner.goto(`/shows/${showId}/manage?tab=rules`);
   await fill(page, { 'Sale opens': '2047-06-03T10:00', 'Limit per buyer': '6', 'Waiting room': '50', 'Resale cap': '100' });
   await keep('on-sale-form', page.getByLabel('Sale opens').locator('xpath=ancestor::div[.//label[.="Resale cap"]][1]'));
 
@@ -107,6 +109,10 @@ test('an on-sale, the door and the end of the month', async () => {
   await owner.goto(`/shows/${showId}/manage`);
   await region(page, 'Sales').getByRole('table').waitFor();
   await keep('on-sale-sales', region(page, 'Sales'));
+  await page.setViewportSize({ width: 1280, height: 540 });
+  await owner.goto('/office/orders');
+  await keep('support-orders', heading(page, 'Orders'), page.getByRole('table'));
+  await page.setViewportSize(desk);
   await owner.goto('/codes');
   await sees(page, 'Used: 1 of 200');
   await sees(page, /Hamlet/);
@@ -139,7 +145,7 @@ test('an on-sale, the door and the end of the month', async () => {
     await sees(page, new RegExp(`^${count + 1} of`));
   }
   await keep('door-scanner', page.getByRole('main').getByText('Hamlet', { exact: true }).first(), page.getByLabel('Ticket code'));
-  await fill(page, { 'Door reference, e-mail, ticket number or seat': passes[3]?.reference ?? '' });
+  await fill(page, { 'Name, door reference, e-mail, number or seat': passes[3]?.reference ?? '' });
   await press(page, 'Look up');
   await sees(page, 'Not checked in');
   await keep('door-look-up', region(page, 'Look up'));

@@ -12,7 +12,7 @@ import { exportJournal, hledgerObjections } from './support/hledger';
 import { inspect } from './support/inspect';
 import { operator_token } from './support/node';
 import { samplePlan } from './support/samplePlan';
-import { chooseSeats, chooseShow, enterInvoiceDetails, enterTwelveNights, fill, press, sees } from './support/season';
+import { chooseSeats, chooseShow, enterInvoiceDetails, enterTwelveNights, fill, goTo, openTab, press, sees } from './support/season';
 
 // What is typed. The tax is included in the prices, and the booking fee is added to them.
 const prices = { 'Parkett vorne': 3490, 'Parkett mitte': 2850, 'Parkett hinten': 1990, 'Balkon vorne': 2400, 'Balkon hinten': 1450 };
@@ -122,9 +122,9 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await fill(editor.page, { 'E-mail': editor.email, Password: password });
   await press(editor.page, 'Sign up');
   await press(editor.page, 'Accept the invitation');
-  await follow(owner.page, 'Sales');
+  await goTo(owner.page, 'Sales and payouts');
   await setUpPayouts(owner);
-  await follow(owner.page, 'Invoices');
+  await goTo(owner.page, 'Invoices');
   await enterInvoiceDetails(owner.page);
 
   // One form: a bad rate and a date in the past get errors at their fields, and the rest stays.
@@ -166,10 +166,11 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await press(editor.page, 'Publish all dates');
   await sees(editor.page, 'Dates on sale: 12 of 12');
   expect(await buttons(editor.page, /Cancel|Stop/)).toEqual(['Stop selling all dates']);
+  expect(await editor.page.getByRole('link', { name: 'Cancellation' }).count()).toBe(0);
   await inspect(editor.page, 'season-manage');
 
   // The members get a limited code for all dates. One that is too short is refused at its field.
-  await follow(owner.page, 'Promo codes');
+  await goTo(owner.page, 'Promo codes');
   await press(owner.page, 'New promo code…');
   await owner.page.getByLabel('Valid for').selectOption('production');
   await owner.page.getByLabel('Production', { exact: true }).selectOption({ index: 1 });
@@ -213,7 +214,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   const bensFirstOrder = ben.page.url();
 
   // The box office sells both nights for cash, and gives a house seat to a critic.
-  await follow(owner.page, 'Box office');
+  await goTo(owner.page, 'Box office');
   await chooseShow(owner.page, first_night);
   await sellForCash(owner.page, 'Balkon vorne', 2, cash.cancelled);
   await chooseShow(owner.page, second_night);
@@ -235,27 +236,35 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await pay(ben, resale_price);
 
   // The editor postpones the second night and sees the sales, but can neither cancel nor refund.
+  await openTab(editor.page, 'Dates and sales');
   await follow(editor.page, second_night);
-  await sees(editor.page, 'This date belongs to a production');
+  await sees(editor.page, 'What you change here applies to this date only');
+  await openTab(editor.page, 'Details');
   await fill(editor.page, { Start: '2047-09-29T19:30' });
   await press(editor.page, 'Save changes');
   await sees(editor.page, 'Saved.');
   expect(await buttons(editor.page, /Cancel|Stop/)).toEqual(['Stop selling']);
-  await follow(editor.page, 'Sales');
-  await editor.page.getByRole('article').first().waitFor();
+  expect(await editor.page.getByRole('link', { name: 'Cancellation' }).count()).toBe(0);
+  await goTo(editor.page, 'Orders');
+  await editor.page.getByRole('rowheader').getByRole('link').first().click();
+  await region(editor.page, 'Money').waitFor();
   expect(await buttons(editor.page, /Refund|Void/)).toEqual([]);
   await ben.page.reload();
   await sees(ben.page, postponed_night);
 
   // The owner renames a category for all dates, and cancels the first night, which refunds Ben.
-  await follow(owner.page, 'My shows');
+  await goTo(owner.page, 'My shows');
   await follow(owner.page, 'Hamlet');
+  await openTab(owner.page, 'Prices');
   await owner.page.getByRole('group', { name: 'Category 1' }).getByLabel('Name').fill('Parterre');
   await press(owner.page, 'Save changes');
   await sees(owner.page, 'Saved.');
+  await openTab(owner.page, 'Dates and sales');
   await follow(owner.page, first_night);
+  await openTab(owner.page, 'Cancellation');
   await press(owner.page, 'Cancel the show');
   await press(owner.page, 'Yes, cancel the show');
+  await sees(owner.page, /^Cancelled$/);
   await ben.page.goto(bensFirstOrder);
   await sees(ben.page, `Refunded: ${euros(online.cancelled)}`);
   await ben.page.getByRole('link', { name: /^Credit note TT-/ }).waitFor();
@@ -268,7 +277,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await sees(ben.page, `Parterre · ${euros(prices['Parkett vorne'] + booking_fee)}`);
 
   // The cash for that night is paid back at the counter, and the drawer keeps the other sale.
-  await follow(owner.page, 'Box office');
+  await goTo(owner.page, 'Box office');
   await sees(owner.page, `${euros(cash.cancelled)} is still owed to the buyer`);
   await press(owner.page, 'Record as paid back');
   await press(owner.page, 'Yes, it is paid back');
@@ -278,11 +287,11 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await expect.poll(() => sumsOf(region(owner.page, 'Cash report: Real money'))).toMatchObject(drawer);
   expect(await figures(region(owner.page, 'Cash report'))).toEqual([cash.kept, 0].map(euros));
   await inspect(owner.page, 'season-cash');
-  await follow(owner.page, 'Promo codes');
+  await goTo(owner.page, 'Promo codes');
   await sees(owner.page, /^Used: 1 of 50$/);
 
   // Four sales have invoices, and the cancelled two have credit notes. The gift and the resale have neither.
-  await follow(owner.page, 'Invoices');
+  await goTo(owner.page, 'Invoices');
   await reportAroundToday(owner.page);
   const taxReport = ['7%', ...netTaxAndTotal(online.kept + cash.kept, taxIn(online.kept) + taxIn(cash.kept)), '4', '2'];
   await expect.poll(async () => (await cellsOf(region(owner.page, 'Tax report: Real money'))).slice(1)).toEqual([taxReport]);
@@ -347,12 +356,12 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   expect(hledgerObjections(journal, { 'liabilities:counter_takings': 1 - cash.kept })).toContain('balance assertion');
 
   // The removed editor falls back to an organisation of their own.
-  await follow(owner.page, 'Organisation');
+  await goTo(owner.page, 'Organisation');
   await press(owner.page, `Remove… ${editor.email}`);
   await inspect(owner.page, 'season-organisation');
   await press(owner.page, 'Remove this member');
   await owner.page.getByRole('main').getByText(editor.email).waitFor({ state: 'detached' });
-  await follow(editor.page, 'My shows');
+  await goTo(editor.page, 'My shows');
   await sees(editor.page, /You are no longer a member of .Town Theatre/);
   await sees(editor.page, 'No shows found');
   expect(await editor.page.getByLabel('Working for').count()).toBe(0);

@@ -7,13 +7,13 @@ import { withNode } from './support/house';
 import { inspect } from './support/inspect';
 import { is_long_run } from './support/longRun';
 import { samplePlan } from './support/samplePlan';
+import { openTab, sees } from './support/season';
 
 const house = withNode();
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme: 'dark' } as const;
 const details = { title: 'Concert', venue: 'Hall', startsAt: '2047-06-14T19:30', timeZone: 'Asia/Kolkata' };
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor();
 
 async function fill(page: Page, values: Record<string, string>) {
   for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
@@ -41,6 +41,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await press(page, 'Import 1,057 seats');
   await sees(page, 'This show has 1,057 seats');
   await press(page, 'Publish');
+  await openTab(page, 'Sales');
   await sees(page, 'No tickets are sold at present');
   const manage = page.url();
 
@@ -59,13 +60,14 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   const passes = await buyerApi.send<{ code: string }[]>('GET', `${orderPath}/tickets`);
 
   await page.getByRole('link', { name: 'Orders and refunds' }).click();
+  await page.getByRole('table', { name: 'Orders' }).getByRole('link').click();
   await press(page, 'Refund…');
   for (const kept of [0, 1, 2]) await page.getByRole('checkbox', { name: /\$25\.00/ }).nth(kept).uncheck();
   await page.getByRole('button', { name: /\$25\.00/ }).click();
   await expect.poll(async () => (await buyerApi.send<{ code?: string }[]>('GET', `${orderPath}/tickets`)).filter(({ code }) => code).length).toBe(3);
 
   await page.goto(manage);
-  await page.getByRole('link', { name: 'Check in at the door' }).click();
+  await page.getByRole('link', { name: 'Check-in' }).click();
   await sees(page, 'Offline list');
   const statuses = [];
   for (const { code } of passes) {
@@ -93,6 +95,7 @@ test.runIf(is_long_run)('a seller in another zone enters rows on a phone, and th
   await press(page, 'Import 300 seats');
   await sees(page, 'This show has 300 seats');
   await inspect(page, 'shows-phone-draft');
+  await openTab(page, 'Sale rules');
   await press(page, 'Save changes');
   await sees(page, 'Saved.');
   await press(page, 'Publish');
@@ -127,6 +130,7 @@ test('nothing is published while the page shows unsaved details or seats', async
   await seller.goto(`/shows/${id}/manage`);
   // The form recognizes these refusals by the server's words.
   for (const [label, wrong] of Object.entries({ End: '2047-06-14T19:00', 'Doors open': '2047-06-14T20:00', 'Sale opens': '2047-06-15T10:00' })) {
+    await openTab(page, label === 'Sale opens' ? 'Sale rules' : 'Details');
     await fill(page, { [label]: wrong });
     await press(page, 'Save changes');
     await expect.poll(() => page.getByLabel(label, { exact: true }).getAttribute('aria-invalid')).toBe('true');
@@ -134,10 +138,14 @@ test('nothing is published while the page shows unsaved details or seats', async
   }
   await fill(page, { 'Sale opens': '2047-03-01T10:00', 'Waiting room': '20' });
   await press(page, 'Publish');
-  await sees(page, 'Save your changes to the details first.');
+  await sees(page, 'Save your changes to the details first. Save your changes to the sale rules first.');
   await inspect(page, 'shows-unsaved');
-  await press(page, 'Save changes');
-  await sees(page, 'Saved.');
+  for (const tab of ['Details', 'Sale rules']) {
+    await openTab(page, tab);
+    await press(page, 'Save changes');
+    await sees(page, 'Saved.');
+  }
+  await openTab(page, 'Seats');
   await page.getByLabel('CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('row,seat,price\nA,1,5\nA,2,5') });
   await sees(page, '2 seats in 1 row');
   await press(page, 'Publish');
@@ -181,7 +189,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await guest.goto(`/orders/${held.id}`);
   await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
   await inspect(guest.page, 'shows-phone-checkout');
-  await seller.goto(`/shows/${first}/manage`);
+  await seller.goto(`/shows/${first}/manage?tab=unpaid`);
   await press(seller.page, `End the reservation of order ${held.id}`);
   await inspect(seller.page, 'shows-phone-holds');
   await press(seller.page, 'Cancel this order');

@@ -66,7 +66,7 @@ test('an organiser uploads a picture, which the preview of the show’s link the
   const { page } = organiser;
   const { id } = await client.send('POST', '/api/shows', { title: 'Gala', venue: 'Hall', startsAt: '2047-06-14T19:30', timeZone: 'UTC', categories: [{ name: 'Floor', price: 5, capacity: 9 }] });
   await client.send('POST', `/api/shows/${id}/publish`);
-  await organiser.goto(`/shows/${id}/manage`);
+  await organiser.goto(`/shows/${id}/manage?tab=picture`);
   const section = page.getByRole('region', { name: 'Picture' });
   await section.getByLabel('Poster or photo').setInputFiles({ name: 'poster.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('no picture') });
   await section.getByText('This file is damaged').waitFor();

@@ -94,12 +94,14 @@ test('support corrects the address, the order joins an account, and both tickets
   const reference = ((await guest.page.getByText('Door reference').first().textContent()) ?? '').slice(-9);
   const revoked = linkIn(await inbox.take(guest.email, /^Your tickets/));
 
-  await support.goto('/operator');
+  await support.goto('/operator?tab=orders');
   await support.page.getByLabel('Operator token').fill(operator_token);
   await support.page.getByRole('button', { name: 'Open' }).click();
-  await support.page.getByLabel('What the buyer knows').fill(reference);
-  await support.page.getByLabel('Why you search').fill('The buyer called');
-  for (const name of ['Search orders', /^Details of order/, 'Correct the address…']) await support.page.getByRole('button', { name }).click();
+  await support.page.getByRole('searchbox').fill(reference);
+  await support.page.getByLabel('Reason').fill('The buyer called');
+  await support.page.getByRole('button', { name: 'Search' }).click();
+  await support.page.getByRole('row', { name: guest.email }).getByRole('link').click();
+  await support.page.getByRole('button', { name: 'Correct the address…' }).click();
   await support.page.getByLabel('New e-mail address').fill(owner.email);
   await support.page.keyboard.press('Enter');
   await inspect(support.page, 'support');

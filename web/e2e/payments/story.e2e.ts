@@ -13,6 +13,7 @@ import { exportJournal, hledgerObjections } from '../support/hledger';
 import { inspect } from '../support/inspect';
 import { is_long_run } from '../support/longRun';
 import { operator_token } from '../support/node';
+import { goTo } from '../support/season';
 import { approve, expectReconciled, onboardedSeller, openShop, with_connect } from './scene';
 import { Caller, type Shop } from './shop';
 
@@ -28,7 +29,7 @@ type Scope = Pick<Page, 'getByRole' | 'getByLabel'>;
 const press = (scope: Scope, name: string | RegExp) => scope.getByRole('button', { name, exact: true }).first().click();
 const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor();
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
-const saleCard = (page: Page, { id }: Order) => page.getByRole('article', { name: `Order ${id}` });
+
 const figures = (scope: Scope) => scope.getByRole('definition').allTextContents();
 const received = ({ balance, paidOut }: Account) => balance + paidOut;
 const balanceOf = async (payee: Caller) => (await payee.ok<SellerBalance>('GET', '/api/seller/balance')).live;
@@ -152,16 +153,17 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   expect(await ben.ok('GET', `/api/orders/${bensResale.id}/tickets`)).toMatchObject([{ status: 'valid' }]);
 
   // The seller cancels the recital, whose held money refunds everybody, and gives Cleo 20 back.
-  await seller.goto(`/shows/${recital}/manage`);
+  await seller.goto(`/shows/${recital}/manage?tab=cancel`);
   await press(seller.page, 'Cancel the show');
   await press(seller.page, 'Yes, cancel the show');
   await expect.poll(() => ledger.spentOn(bensRecital.id, cleosRecital.id)).toBe(0);
-  await seller.goto('/sales');
-  const cleosSale = saleCard(seller.page, cleosGala);
+  await seller.goto(`/office/orders/${cleosGala.id}`);
+  const cleosSale = region(seller.page, 'Money');
   await press(cleosSale, 'Refund an amount…');
   await cleosSale.getByLabel('Amount', { exact: true }).fill('20');
   for (const name of ['Refund this amount', 'Yes, refund €20.00']) await press(cleosSale, name);
   await cleosSale.getByText('Refunded: €20.00').waitFor();
+  await seller.goto('/sales');
   await expect.poll(() => figures(region(seller.page, 'Your balance'))).toEqual(['€225.15', '€79.80', '€0.00']);
   await inspect(seller.page, 'story-held');
 
@@ -175,9 +177,10 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
 
   // Once that money is at the seller's bank, the seller cannot refund at the shop's expense.
   ledger.payOut(sellerAccount);
-  await seller.page.reload();
+  await seller.goto(`/office/orders/${cleosGala.id}`);
   for (const name of ['Refund…', 'Refund €180.00']) await press(cleosSale, name);
   await sees(seller.page, 'The refund was not made: your money does not cover it');
+  await seller.goto('/sales');
   await expect.poll(() => figures(region(seller.page, 'Your balance'))).toEqual(['€0.00', '€0.00', '€304.95']);
   await inspect(seller.page, 'story-paid');
   await press(seller.page, 'Open your Stripe dashboard');
@@ -234,9 +237,13 @@ test.runIf(is_long_run)('a resale is undone, a ticket is voided, and the operato
   const resale = await buy(ben, { ticketId: anns.ticket.id });
   const bens = await buy(ben, places(gala, 2));
   const find = async (order: Order) => {
-    await operator.page.getByLabel('Order ID', { exact: true }).fill(order.id);
-    await press(operator.page, 'Find the sale');
-    return saleCard(operator.page, order);
+    await goTo(operator.page, 'Orders');
+    await operator.page.getByRole('searchbox').fill(order.id);
+    await operator.page.getByLabel('Reason').fill('A complaint');
+    await press(operator.page, 'Search');
+    await sees(operator.page, '1 order was found.');
+    await operator.page.getByRole('table').getByRole('link').click();
+    return region(operator.page, 'Money');
   };
 
   // The operator refunds the resale, so Ann has her ticket again.
@@ -255,7 +262,7 @@ test.runIf(is_long_run)('a resale is undone, a ticket is voided, and the operato
   await bensCard.getByRole('checkbox').first().uncheck();
   await bensCard.getByLabel('Reason for the buyer').fill('Bought against the terms of sale');
   for (const name of ['Void', 'Yes, void']) await press(bensCard, name);
-  await bensCard.getByText('Bought against the terms of sale').waitFor();
+  await region(operator.page, 'Tickets').getByText('Bought against the terms of sale').waitFor();
   expect(await ben.ok('GET', `/api/orders/${bens.id}/payment`)).toMatchObject({ refunded: 0, items: [{ status: 'valid' }, { status: 'void' }] });
 
   // The seller is paid out, withdraws the money and cancels. The buyers are owed it.
@@ -271,7 +278,7 @@ test.runIf(is_long_run)('a resale is undone, a ticket is voided, and the operato
   await inspect(ann.page, 'story-owed');
 
   // Ann was paid in cash, and the shop advances the rest.
-  await operator.page.reload();
+  await goTo(operator.page, 'Money');
   const list = region(operator.page, 'Debts and orders under review');
   await decide(list, [/^Record as paid in/, 'Record as paid'], false);
   await sees(operator.page, 'Recorded as paid: 1 order.');

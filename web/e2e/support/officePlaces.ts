@@ -1,7 +1,7 @@
-// The box office, codes, audience and invoices of a small venue, as places of the tour.
+// The back office of a small venue, as places of the tour.
 import type { Client } from './client';
 import type { Place } from './everyPage';
-import { chooseSeats, fill, press, sees } from './season';
+import { chooseSeats, press, sees } from './season';
 
 const seats = ['A', 'B', 'C'].flatMap((row) => Array.from({ length: 10 }, (_, seat) => `${row},${seat + 1},Stalls`));
 const categories = [{ name: 'Stalls', price: 30 }, { name: 'Standing', price: 12, capacity: 40 }, { name: 'Press', price: 0, capacity: 5, hidden: true }];
@@ -18,7 +18,7 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
   const [show, cancelled] = [await publish(venue, 'Twelfth Night', '2047-10-03T19:30'), await publish(venue, 'The Seagull', '2047-10-04T19:30')];
   await venue.send('POST', '/api/codes', { code: 'FRIENDS', showId: show, percentOff: 20, maxUses: 50 });
   const sale = { items: [{ category: 'Stalls', quantity: 2 }], payment: 'cash' };
-  await venue.send('POST', '/api/box-office/sales', { ...sale, showId: show, code: 'FRIENDS', name: 'Viola Messaline', email: 'viola@example.com' });
+  const { orderId } = await venue.send<{ orderId: string }>('POST', '/api/box-office/sales', { ...sale, showId: show, code: 'FRIENDS', name: 'Viola Messaline', email: 'viola@example.com' });
   await venue.send('POST', '/api/box-office/sales', { ...sale, showId: cancelled });
   await venue.send('POST', `/api/shows/${cancelled}/cancel`);
   return [
@@ -31,16 +31,18 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
       },
     },
     { name: 'codes', who: 'cashier', path: '/codes', shows: 'Link for buyers', then: (page) => press(page, 'New promo code…') },
+    { name: 'audience', who: 'cashier', path: `/audience?show=${show}`, shows: 'Messages left now' },
+    { name: 'overview', who: 'cashier', path: '/office', shows: 'Buyers are owed money' },
+    { name: 'order-table', who: 'cashier', path: '/office/orders?channel=box_office', shows: 'Viola Messaline' },
     {
-      name: 'audience', who: 'cashier', path: `/audience?show=${show}`, shows: 'Messages left now',
+      name: 'staff-order', who: 'cashier', path: `/office/orders/${orderId}`, shows: 'Viola Messaline',
       then: async (page) => {
-        await fill(page, { 'Name, e-mail address or reference': 'Viola' });
-        await press(page, 'Search');
-        await page.getByRole('button', { name: /^Details of order/ }).click();
         await press(page, 'Move to other seats…');
         await sees(page, 'Tickets to move');
       },
     },
+    { name: 'show-sales', who: 'cashier', path: `/shows/${show}/manage`, shows: 'Tickets sold.' },
+    { name: 'guest-list', who: 'cashier', path: `/door/guests?show=${show}`, shows: 'Viola Messaline' },
     { name: 'invoices', who: 'cashier', path: '/invoices', shows: /^(TEST-)?ST-/ },
   ];
 }

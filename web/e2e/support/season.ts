@@ -2,7 +2,18 @@
 import type { Page } from 'playwright-core';
 
 export const press = (page: Page, name: string): Promise<void> => page.getByRole('main').getByRole('button', { name, exact: true }).click();
-export const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByRole('main').getByText(text).first().waitFor();
+export const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByRole('main').getByText(text).filter({ visible: true }).first().waitFor();
+
+/** Follows a link of the area's sidebar, which is a menu on a phone and on the pages of one show. */
+export async function goTo(page: Page, name: string): Promise<void> {
+  const sidebar = page.getByRole('navigation', { name: /^(Organiser|Operator)$/ });
+  const [menu, link] = [sidebar.getByRole('button', { name: 'Menu', expanded: false }), sidebar.getByRole('link', { name, exact: true })];
+  await menu.or(link).waitFor();
+  if (await menu.isVisible()) await menu.click();
+  await link.click();
+}
+
+export const openTab = (page: Page, name: string): Promise<void> => page.getByRole('navigation', { name: /^This (show|production)$/ }).getByRole('link', { name, exact: true }).click();
 
 export async function fill(page: Page, values: Record<string, string>): Promise<void> {
   for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);

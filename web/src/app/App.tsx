@@ -8,6 +8,7 @@ import { patiently } from '@/lib/patiently';
 import { wayIn } from '@/lib/router';
 import { CrashBoundary } from './CrashBoundary';
 import { Frame } from './Frame';
+import * as groups from './groups';
 import { OrdersIcon, SignInIcon, TicketIcon } from './Icons';
 import { early, later } from './later';
 import { operator_places } from './operatorTabs';
@@ -25,6 +26,8 @@ const notice = () => import('./SessionNotice');
 const selling = () => import('./pages/organiser/selling');
 const manage = () => import('./pages/organiser/ManageShowPage');
 const office = () => import('./pages/organiser/office');
+const orders = () => import('./pages/organiser/orders/OrderPages');
+const door = () => import('./pages/organiser/DoorPage');
 const production = () => import('./pages/organiser/ManageProductionPage');
 
 const ListPage = early(list, 'ListPage');
@@ -37,10 +40,10 @@ const routes: Route[] = [
   ['/tickets/:id', 'buyer', later(ticket, 'TicketPage')],
   ['/tickets/:id/edit', 'organiser', later(selling, 'EditTicketPage')],
   ['/my-tickets', 'buyer', later(mine, 'MyTicketsPage'), { rank: 3, label: msg`My tickets`, icon: OrdersIcon, only: 'users' }],
-  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 2, label: msg`Listings` }],
-  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: msg`Sales`, needs: 'sales' }],
+  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 6, label: msg`Listings`, group: groups.selling }],
+  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 9, label: msg`Sales and payouts`, group: groups.money, needs: 'manage' }],
   ['/wallet', 'buyer', later(() => import('./pages/WalletPage'), 'WalletPage')],
-  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 5, label: msg`Check-in`, needs: 'admit' }],
+  ['/door', 'organiser', later(door, 'DoorPage'), { rank: 4, label: msg`Check-in`, group: groups.venue, needs: 'admit' }],
   ['/orders', 'buyer', later(mine, 'MyOrdersPage')],
   ['/orders/:id', 'buyer', later(order, 'OrderPage')],
   ['/auth/signin', 'buyer', later(account, 'SignInPage'), { rank: 3, label: msg`Sign in`, icon: SignInIcon, only: 'guests', to: wayIn }],
@@ -53,23 +56,27 @@ const routes: Route[] = [
   ['/auth/confirm', 'buyer', later(account, 'ConfirmPage')],
   ['/shows', 'buyer', ListPage],
   ['/shows/new', 'organiser', later(manage, 'NewShowPage')],
-  ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 1, label: msg`My shows` }],
+  ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 5, label: msg`My shows`, group: groups.selling }],
   ['/shows/:id', 'buyer', early(() => import('./pages/ShowPage'), 'ShowPage')],
   ['/shows/:id/manage', 'organiser', later(manage, 'ManageShowPage')],
   ['/productions/new', 'organiser', later(production, 'NewProductionPage')],
   ['/productions/:id', 'buyer', early(() => import('./pages/ProductionPage'), 'ProductionPage')],
   ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
-  ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 4, label: msg`Box office`, needs: 'counter' }],
-  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Promo codes`, needs: 'edit' }],
-  ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 6, label: msg`Audience`, needs: 'sales' }],
-  ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 8, label: msg`Invoices`, needs: 'manage' }],
-  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 9, label: msg`Organisation` }],
+  ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 3, label: msg`Box office`, group: groups.venue, needs: 'counter' }],
+  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Promo codes`, group: groups.selling, needs: 'edit' }],
+  ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 8, label: msg`Audience`, group: groups.selling, needs: 'sales' }],
+  ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 10, label: msg`Invoices`, group: groups.money, needs: 'manage' }],
+  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 11, label: msg`Organisation`, group: groups.settings }],
   ['/join', 'organiser', later(() => import('./pages/organiser/JoinPage'), 'JoinPage')],
   ['/gift', 'buyer', later(() => import('./pages/GiftPage'), 'GiftPage')],
   ['/auth/address', 'buyer', later(account, 'AddressPage')],
   ['/imprint', 'buyer', LegalPage],
   ['/terms', 'buyer', LegalPage],
   ['/privacy', 'buyer', LegalPage],
+  ['/office', 'organiser', later(() => import('./pages/organiser/overview/OverviewPage'), 'OverviewPage'), { rank: 1, label: msg`Overview`, needs: 'sales' }],
+  ['/office/orders', 'organiser', later(orders, 'OrdersPage'), { rank: 2, label: msg`Orders`, needs: 'sales' }],
+  ['/office/orders/:id', 'organiser', later(orders, 'StaffOrderPage')],
+  ['/door/guests', 'organiser', later(door, 'GuestListPage')],
 ];
 
 export function App({ client }: { client: QueryClient }) {

@@ -6,6 +6,7 @@ import { areListsIncomplete, watchLists } from '@/lib/incomplete';
 import { loadOrganiserMessages } from '@/lib/language';
 import { LiveContext } from '@/lib/liveState';
 import { useLocation } from '@/lib/router';
+import { useCurrentUser } from '@/lib/session';
 import { CrashBoundary } from './CrashBoundary';
 import { later } from './later';
 import { resolve, type Route } from './routes';
@@ -21,12 +22,14 @@ const WithAllMessages = later(() => loadOrganiserMessages().then(() => ({ Loaded
 
 const organiser = () => Promise.all([import('./pages/organiser/area'), loadOrganiserMessages()]).then(([script]) => script);
 const Switcher = later(organiser, 'Switcher');
+const AreaNavigation = later(organiser, 'AreaNavigation');
 const surroundings = { buyer: Fragment, organiser: later(organiser, 'OrganiserArea'), operator: WithAllMessages };
 
 export function Frame({ routes }: { routes: Route[] }) {
   useLingui(); // another language renders everything below again, and keeps what was typed
   const { turn, elsewhere } = useWhoIsHere();
   const live = useLiveFeed();
+  const user = useCurrentUser();
   const { path } = useLocation();
   const { area, Page, id } = resolve(routes, path);
   const Surroundings = surroundings[area];
@@ -37,14 +40,16 @@ export function Frame({ routes }: { routes: Route[] }) {
       {isIncomplete && <IncompleteNotice />}
     </Suspense>
   );
-  const switcher = (
-    <Suspense fallback={null}>
-      <Switcher />
+  // Door staff who have a link are not signed in, and can open no other page.
+  const hasSidebar = area === 'operator' || (area === 'organiser' && user !== null);
+  const sidebar = hasSidebar && (
+    <Suspense fallback={<div />}>
+      <AreaNavigation key={area} routes={routes} area={area} switcher={area === 'organiser' && <Switcher />} />
     </Suspense>
   );
   return (
     <LiveContext value={live}>
-      <Shell routes={routes} area={area} notice={news} switcher={switcher}>
+      <Shell routes={routes} area={area} notice={news} sidebar={sidebar}>
         <CrashBoundary key={`${turn} ${path}`}>
           <Suspense fallback={<TicketSkeletons count={1} />}>
             <Surroundings>

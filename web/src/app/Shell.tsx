@@ -12,13 +12,13 @@ import { useConfig, useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 import { BrandMark, LightsIcon } from './Icons';
 import { LanguageChoice } from './LanguageChoice';
-import { AreaBar, BuyerNavigation } from './Navigation';
+import { BuyerNavigation } from './Navigation';
 import type { Area, Route } from './routes';
 import css from './Shell.module.css';
 import { useTheme } from './theme';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
 
-export function Shell({ routes, area, notice, switcher, children }: { routes: Route[]; area: Area; notice: ReactNode; switcher: ReactNode; children: ReactNode }) {
+export function Shell({ routes, area, notice, sidebar, children }: { routes: Route[]; area: Area; notice: ReactNode; sidebar: ReactNode; children: ReactNode }) {
   const shop = useShop();
   const { path } = useLocation();
   useFocusOnNavigation(path);
@@ -38,16 +38,17 @@ export function Shell({ routes, area, notice, switcher, children }: { routes: Ro
             {area === 'buyer' && <BuyerNavigation routes={routes} />}
             <Account />
           </div>
-          {area === 'organiser' && <AreaBar routes={routes} area={area} name={t`Organiser`} switcher={switcher} />}
-          {area === 'operator' && <AreaBar routes={routes} area={area} name="Operator" />}
         </header>
         <LineBanner />
         <Announcer />
       </div>
-      <main id="content" lang={area === 'operator' ? 'en' : undefined} tabIndex={-1} className={`${css.inner} ${css.main}`}>
-        {notice}
-        {children}
-      </main>
+      <div className={`${css.inner} ${css.workspace}`}>
+        {sidebar}
+        <main id="content" lang={area === 'operator' ? 'en' : undefined} tabIndex={-1} className={css.main}>
+          {notice}
+          {children}
+        </main>
+      </div>
       <Footer />
     </div>
   );

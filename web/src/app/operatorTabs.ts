@@ -1,7 +1,7 @@
 // The tabs of the control room. They share one path, so that the page stays mounted and its charts keep their samples.
 import type { Place } from './routes';
 
-const labels = { support: 'Support', money: 'Money', mail: 'Mail', identity: 'Identity', events: 'Events', engine: 'Engine' };
+const labels = { orders: 'Orders', support: 'Support', money: 'Money', mail: 'Mail', identity: 'Identity', events: 'Events', engine: 'Engine' };
 
 export type OperatorTab = keyof typeof labels;
 
@@ -13,5 +13,6 @@ export function tabIn(search: URLSearchParams): OperatorTab {
 export const operator_places: Place[] = Object.entries(labels).map(([tab, label], rank) => ({
   rank,
   label,
+  group: tab === 'events' || tab === 'engine' ? 'System' : 'Shop',
   to: () => (tab === 'support' ? '/operator' : `/operator?tab=${tab}`),
 }));

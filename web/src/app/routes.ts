@@ -7,9 +7,12 @@ import { NotFoundPage } from './pages/NotFoundPage';
 
 export type Area = 'buyer' | 'organiser' | 'operator';
 
+export type Label = MessageDescriptor | string; // the operator's are plain English
+
 export interface Place {
   rank: number; // its position in the navigation, lowest first
-  label: MessageDescriptor | string; // the operator's are plain English
+  label: Label;
+  group?: Label; // its heading in a sidebar; the places of a group have consecutive ranks
   icon?: ComponentType; // for the buyer's bar on a phone
   only?: 'users' | 'guests';
   needs?: Permission; // in the organisation that the user works for
@@ -27,6 +30,13 @@ export function resolve(routes: Route[], path: string): { area: Area; Page: Page
     if (params) return { area, Page, id: params.id ?? '' };
   }
   return { area: 'buyer', Page: NotFoundPage, id: '' };
+}
+
+/** Whether the location is this place or a page below it. */
+export function isAt(href: string, { path, search }: { path: string; search: URLSearchParams }): boolean {
+  const { pathname, searchParams } = new URL(href, window.location.origin);
+  const parent = path.replace(/^(\/office\/orders|\/door)\/.*/, '$1');
+  return pathname === parent && searchParams.get('tab') === search.get('tab');
 }
 
 export function placesIn(routes: Route[], wanted: Area): (Place & { href: string })[] {

@@ -38,8 +38,8 @@ export function useFocusKept(): void {
       last = null;
       if (!isNowhere()) return;
       const came = changes.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => node instanceof HTMLElement);
-      const isNewPage = came.some((node) => node.querySelector('h1')); // its heading says what it is
-      const outcome = isNewPage ? null : came.map((node) => (node.matches(kind) ? node : node.querySelector<HTMLElement>(kind))).find((node) => node?.isConnected);
+      const parts = came.filter((node) => !node.querySelector('h1')); // a whole page's heading says what it is
+      const outcome = parts.map((node) => (node.matches(kind) ? node : node.querySelector<HTMLElement>(kind))).find((node) => node?.isConnected);
       if (outcome) outcome.focus();
       else focusHeading();
     });

@@ -8,6 +8,7 @@ interface Props {
   title?: ReactNode;
   children?: ReactNode;
   actions?: ReactNode;
+  isLine?: boolean; // its actions stand beside the text
   outcome?: boolean; // of what the person has just done: the focus goes here when that is gone
 }
 
@@ -19,9 +20,9 @@ export function focusOutcome(): void {
 /** Of an element that says what came of a command (app/useFocus.ts). */
 export const outcomeProps = { tabIndex: -1, 'data-outcome': true } as const;
 
-export function Notice({ tone = 'plain', title, children, actions, outcome }: Props) {
+export function Notice({ tone = 'plain', title, children, actions, isLine, outcome }: Props) {
   return (
-    <div className={css.notice} data-tone={tone} role={tone === 'bad' ? 'alert' : 'status'} {...(outcome ? outcomeProps : {})}>
+    <div className={css.notice} data-tone={tone} data-line={isLine} role={tone === 'bad' ? 'alert' : 'status'} {...(outcome ? outcomeProps : {})}>
       {title && <p className={css.noticeTitle}>{title}</p>}
       {children && <div>{children}</div>}
       {actions && <div className={css.actions}>{actions}</div>}

@@ -130,6 +130,7 @@ function NotYours() {
 
 /** A list or thing that could not be had. What may pass by itself is asked for again by itself. */
 export function LoadFailure({ error, retry }: { error: unknown; retry: () => void }) {
+  if (hasStatus(error, 503) && error.errors[0]?.code === 'awaits_upgrade') return <Notice tone="wait" title={t`This is available once every node of the shop runs the new release.`} />;
   if (isTransient(error)) return <Notice tone="wait" title={t`The box office is not answering at the moment. We’ll keep trying.`} />;
   if (hasStatus(error, 404)) return <NothingHere />;
   if (hasStatus(error, 401)) return <NotYours />;

@@ -9,7 +9,7 @@ import { stockOf } from './seed';
 import css from './TicketPaper.module.css';
 
 /** open: for sale; due: to be paid; held: reserved; sold: the stub is torn; void: an order that came to nothing. */
-export type PaperState = 'open' | 'due' | 'held' | 'sold' | 'void';
+export type PaperState = 'open' | 'held' | 'sold' | 'void';
 
 interface Props {
   id: string;

@@ -14,6 +14,9 @@ export function drawFrom(id: string): Draw {
 
 export const stock_count = 7;
 
+/** The stock of a show's or a production's poster. */
+export const posterStockOf = (id: string): number => parseInt(id.slice(8, 16), 16) % stock_count;
+
 /** Which of the card stocks (see tokens.css) a ticket is printed on. */
 export function stockOf(id: string): number {
   return Math.floor(drawFrom(id)(stock_count));

@@ -26,10 +26,10 @@ export function useLocation(): { path: string; search: URLSearchParams } {
   return { path: url.pathname.replace(/\/+/g, '/').replace(/(.)\/$/, '$1'), search: url.searchParams };
 }
 
-export function navigate(to: string, options: { replace?: boolean } = {}): void {
+export function navigate(to: string, options: { replace?: boolean; state?: object } = {}): void {
   const before = window.location.pathname;
-  if (options.replace) window.history.replaceState(null, '', to);
-  else if (to !== currentUrl()) window.history.pushState(null, '', to);
+  if (options.replace) window.history.replaceState(options.state ?? null, '', to);
+  else if (to !== currentUrl()) window.history.pushState(options.state ?? null, '', to);
   window.dispatchEvent(new Event(changed));
   if (!options.replace || window.location.pathname !== before) window.scrollTo(0, 0); // also where one is already
 }
@@ -72,6 +72,8 @@ export function Redirect({ to }: { to: string }) {
   useEffect(() => navigate(to, { replace: true }), [to]);
   return null;
 }
+
+export const operatorsOrderPage = (orderId: string): string => `/operator?tab=orders&order=${orderId}`;
 
 /** Where to come back to after signing in; only within this page, and not to sign out again. */
 export function safeReturn(to: string | null): string {

@@ -28,7 +28,10 @@ let own: string | null | undefined; // whom this tab has made it, if no other ha
 function forgetOthers(client: QueryClient, user: CurrentUser | null): void {
   if (client.getQueryData<CurrentUser | null>(keys.session)?.id === user?.id) return;
   own = undefined;
-  if (client.getQueryData(keys.session)) removeStored('local', 'usher:passes');
+  if (client.getQueryData(keys.session)) {
+    removeStored('local', 'usher:passes');
+    if ('caches' in window) void caches.delete('usher-door').catch(() => undefined); // it has guests' names
+  }
   client.removeQueries({ queryKey: keys.orders });
   client.removeQueries({ queryKey: keys.myTickets });
   void client.resetQueries({ queryKey: keys.shows });

@@ -261,6 +261,7 @@ export class FakeServer {
 export function saleOf({ id, status, ticket, expiresAt }: Order, over: Partial<Sale> = {}): Sale {
   return {
     orderId: id,
+    orderNumber: '48213-90571',
     orderStatus: status,
     createdAt: '2026-06-01T12:00:00.000Z',
     holdUntil: expiresAt,

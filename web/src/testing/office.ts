@@ -44,7 +44,7 @@ export function addCounterSale({ server, show }: Venue, over: Partial<Sale> = {}
   const at = '2026-06-01T12:00:00.000Z';
   const items: Sale['items'] = [{ ticketId: seatId(0), title: 'Gala, row A, seat 1', price: 22, status: 'valid' }];
   const amounts = { total: 22, refunded: 0, disputed: 0, owed: 0, refundable: 22 };
-  const sale: Sale = { orderId: newId(), orderStatus: 'complete', createdAt: at, holdUntil: at, currency: 'usd', test: false, items, showId: show.id, boxOffice: 'cash', payment: null, refunds: [], disputes: [], ...amounts, ...over };
+  const sale: Sale = { orderId: newId(), orderNumber: '48213-90571', orderStatus: 'complete', createdAt: at, holdUntil: at, currency: 'usd', test: false, items, showId: show.id, boxOffice: 'cash', payment: null, refunds: [], disputes: [], ...amounts, ...over };
   answer(server, `GET /api/orders/${sale.orderId}/payment`, sale);
   return sale;
 }

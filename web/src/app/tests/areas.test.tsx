@@ -12,10 +12,11 @@ test('each area has its own navigation, with one way in and one way back', async
   const follow = (name: string) => user.click(screen.getByRole('link', { name }));
   expect(places()).toEqual(['For sale', 'My tickets', 'Sell']);
   await follow('Sell');
-  expect(places()).toEqual(['My shows', 'Listings', 'Sales', 'Box office', 'Check-in', 'Audience', 'Promo codes', 'Invoices', 'Organisation']);
-  expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('My shows');
+  await screen.findByRole('navigation', { name: 'Organiser' });
+  expect(places()).toEqual(['Overview', 'Orders', 'Box office', 'Check-in', 'My shows', 'Listings', 'Promo codes', 'Audience', 'Sales and payouts', 'Invoices', 'Organisation', 'Back to the shop']);
+  expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('Overview');
   await follow('Control room');
-  expect(places()).toEqual(['Support', 'Money', 'Mail', 'Identity', 'Events', 'Engine']);
+  expect(places()).toEqual(['Orders', 'Support', 'Money', 'Mail', 'Identity', 'Events', 'Engine', 'Back to the shop']);
   await follow('Money');
   expect([window.location.search, screen.getByRole('link', { current: 'page' }).textContent]).toEqual(['?tab=money', 'Money']);
   await follow('Back to the shop');

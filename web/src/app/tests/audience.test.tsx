@@ -1,8 +1,9 @@
-// Finding an order, helping its buyer, and writing to a show's holders.
+// Helping an order's buyer, and writing to a show's holders.
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Order, Role, Sale } from '@/lib/schema';
 import { addCounterSale, bodiesOf, refuseNext, seatId, venueFor } from '@/testing/office';
+import { foundOf, serveOrder } from '@/testing/orders';
 import { answer } from '@/testing/shows';
 
 const button = (name: string | RegExp) => screen.findByRole('button', { name });
@@ -11,20 +12,17 @@ const actions = () => screen.getAllByRole('button', { name: /…$/ }).map(({ tex
 async function openOrder(role: Role, over: Partial<Sale> = {}, tickets?: Order['tickets']) {
   const venue = venueFor(role);
   const sale = addCounterSale(venue, { contact: { name: '<b>Kim</b>', email: 'kim@example.com' }, ...over });
-  const { orderId, orderStatus, createdAt } = sale;
-  answer(venue.server, 'POST /api/seller/orders/search', [{ orderId, orderStatus, createdAt, title: 'Gala', buyer: { id: '', name: 'Kim', email: '' }, resale: false, tickets }]);
-  const { user } = venue.open('/audience');
-  await user.type(await screen.findByLabelText('Name, e-mail address or reference'), 'kim{Enter}');
-  await user.click(await button(/^Details of order/));
-  await screen.findByRole('article');
+  const { orderId } = sale;
+  const { user } = venue.open(serveOrder(venue.server, sale, { order: foundOf(sale, { tickets }), sellerId: venue.theatre.id }));
+  await screen.findByRole('region', { name: 'Money' });
   return { ...venue, user, sale, path: `/api/orders/${orderId}` };
 }
 
 test('the box office refunds its own sale at the counter, and corrects its contact', async () => {
-  const { server, user, path } = await openOrder('box_office', { taxRate: 7, tax: 1.44 });
+  const { server, user, sale, path } = await openOrder('box_office', { taxRate: 7, tax: 1.44 });
   await button('Move to other seats…');
-  expect(actions()).toEqual(['Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Send the tickets again…', 'Move to other seats…']);
-  expect(screen.getByRole('article')).toHaveTextContent('Box officeCashIncluded tax (7%)$1.44Name<b>Kim</b>');
+  expect(actions()).toEqual(['Move to other seats…', 'Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Send the tickets again…']);
+  expect(screen.getByRole('main')).toHaveTextContent(/Box officeCashIncluded tax \(7%\)\$1\.44.*Name<b>Kim<\/b>/);
   await user.click(await button('Refund…'));
   await screen.findByText(/^Pay the money back at the counter/);
 
@@ -34,15 +32,16 @@ test('the box office refunds its own sale at the counter, and corrects its conta
   await user.click(await button('Save the contact'));
   await expect.poll(() => bodiesOf(server, `PUT ${path}`)).toEqual([{ name: '<b>Kim</b>', email: 'kim@example.com', address: '1 High St\nLeeds', taxId: '' }]);
 
-  answer(server, `DELETE ${path}/contact`, {});
+  server.routes.set(`DELETE ${path}/contact`, () => ({ status: 200, body: Object.assign(sale, { contact: undefined }) }));
   for (const name of ['Erase the contact…', 'Erase the contact', 'Yes, erase']) await user.click(await button(name));
-  await screen.findByText('No name'); // the list of found orders forgets it too
+  await screen.findByText('No name');
+  expect(screen.queryByRole('button', { name: 'Send the tickets again…' })).toBeNull();
 });
 
 test('the box office can move an online buyer, but cannot refund or print the order', async () => {
   const { server, user, path } = await openOrder('box_office', { boxOffice: undefined });
   await user.click(await button('Move to other seats…'));
-  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Send the tickets again…', 'Move to other seats…'], null]);
+  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Move to other seats…', 'Send the tickets again…'], null]);
   expect(await button('Move the buyer')).toBeDisabled();
   await user.click(screen.getByText('Choose from a list of seats'));
   await user.click(await screen.findByRole('checkbox', { name: /seat 4: Stalls/ }));
@@ -67,15 +66,17 @@ test('printed tickets have to be printed again only after one e-mail address has
   for (const email of ['Kim@example.com', '', 'kim@example.com']) await correct(email);
   expect(screen.queryByText(/Print them again/)).toBeNull();
   await correct('kim@example.org');
-  expect(screen.getByRole('link', { name: 'Print tickets' }).parentElement).toHaveTextContent('the printed tickets are no longer valid. Print them again.');
+  screen.getByRole('link', { name: 'Print tickets' });
+  expect(screen.getByRole('region', { name: 'Buyer' })).toHaveTextContent('the printed tickets are no longer valid. Print them again.');
 });
 
-test('an order names its seats from the search result, and from the plan if the result lacks them', async () => {
+test('an order names its seats from its tickets, and from the plan if they lack one', async () => {
   const item = { price: 22, status: 'valid' } as const;
   const items = [seatId(0), seatId(2), seatId(9)].map((ticketId) => ({ ...item, ticketId, title: 'As the server says' }));
   const tickets = [{ ...item, id: seatId(0), section: null, row: '18', seat: '18-1' }, { ...item, id: seatId(9), section: null, row: null, seat: null }];
-  const { show } = await openOrder('editor', { items }, tickets);
-  const titles = () => screen.getAllByRole('heading', { level: 3 }).map(({ textContent }) => textContent);
+  const { show, user } = await openOrder('owner', { items }, tickets);
+  await user.click(await button('Refund…'));
+  const titles = () => screen.getAllByRole('checkbox', { name: /No\./ }).map((box) => box.parentElement?.textContent.split(' · ')[0]);
   await expect.poll(titles).toEqual([`${show.title} (Row 18, seat 18-1)`, `${show.title} (Floor, row A, seat 3)`, 'As the server says']);
 });
 

@@ -143,8 +143,8 @@ test('an answer that comes when somebody else is signed in leads nobody to the o
   const places = vi.spyOn(window.history, 'pushState');
   arrive();
   await user.click(screen.getByRole('link', { name: 'Sell' })); // some time later
-  await screen.findByRole('heading', { name: 'My shows' });
-  expect(places.mock.calls.map(([, , to]) => to)).toEqual(['/shows/mine']);
+  await screen.findByRole('heading', { name: 'Overview' });
+  expect(places.mock.calls.map(([, , to]) => to)).toEqual(['/office']);
 });
 
 test('bought in another tab: this one leads to the order, and speaks of nobody else', async () => {

@@ -42,7 +42,7 @@ test('the seller chooses a night, finds a guest by reference but not by order, a
   await user.click(night);
   await screen.findByText(/Offline list: 1 sold/);
 
-  const field = screen.getByLabelText(/^Door reference/);
+  const field = screen.getByLabelText(/^Name, door reference/);
   await user.type(field, `${ticket.orderId}{Enter}`);
   await screen.findByText('No ticket matches.');
   await user.clear(field);
@@ -105,7 +105,7 @@ test('the look-up does not offer to admit while a buyer holds the resale, even i
   const { user } = openPage(`/door?show=${show.id}`, server);
   await screen.findByText(/Offline list: 1 sold/);
   answer(server, `GET /api/door/lists/${show.id}`, [{ ...ticket, beingResold: true }]);
-  await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
+  await user.type(screen.getByLabelText(/^Name, door reference/), 'ABCD-2345{Enter}');
   await screen.findByText(/A buyer has reserved its resale/);
   expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
 });
@@ -116,7 +116,7 @@ test('a ticket whose refund is under way is not offered for admission, and is re
   answer(server, `GET /api/door/lists/${show.id}`, [{ ...ticket, beingRefunded: true }]);
   const { user } = openPage(`/door?show=${show.id}`, server);
   await screen.findByText(/Offline list: 1 sold/);
-  await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
+  await user.type(screen.getByLabelText(/^Name, door reference/), 'ABCD-2345{Enter}');
   await screen.findByText(/A refund of the ticket is under way/);
   expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
 

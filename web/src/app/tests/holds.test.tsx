@@ -18,7 +18,7 @@ test('the seller of a show sees its holds, and ends one after a confirmation', a
   const orderId = newId();
   answer(server, `GET /api/shows/${id}/holds`, [{ orderId, userId: 'ben', quantity: 4, expiresAt: '2047-06-01T12:00:00.000Z' }]);
   server.routes.set(`DELETE /api/orders/${orderId}/hold`, () => (answer(server, `GET /api/shows/${id}/holds`, []), { status: 204 }));
-  const { user } = openPage(`/shows/${id}/manage`, server);
+  const { user } = openPage(`/shows/${id}/manage?tab=unpaid`, server);
   await screen.findByText(/^4 places until/);
   await user.click(await button(`End the reservation of order ${orderId}`));
   expect(server.requests('DELETE')).toEqual([]);

@@ -1,4 +1,4 @@
-// The sales page: a payee's balance and statements, and what a seller can do with a sale.
+// A payee's balance and statements, and what a seller can do with a sale.
 import { screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { formatDateTime } from '@/lib/format';
@@ -6,6 +6,7 @@ import type { Refund, Sale, SellerBalance } from '@/lib/schema';
 import { config, FakeServer, newId, saleOf } from '@/testing/fakeServer';
 import { cellsOf, no_balance, statementOf } from '@/testing/ledger';
 import { openPage } from '@/testing/openPage';
+import { serveOrder } from '@/testing/orders';
 import { answer } from '@/testing/shows';
 
 const at = '2047-06-17T17:00:00.000Z';
@@ -14,11 +15,11 @@ const no_sales = { count: 0, sales: 0, fees: 0, refunds: 0, disputes: 0, owed: 0
 const no_payout = { held: 0, released: 0, debt: 0, covered: 0, withheld: 0 };
 
 let server: FakeServer;
+let orderPage: string;
 beforeEach(() => {
   server = new FakeServer();
   server.user = { id: 'ada', email: 'ada@example.com' };
   answer(server, 'GET /api/seller/account', { status: 'active' });
-  answer(server, 'GET /api/seller/sales', []);
   answer(server, 'GET /api/seller/totals', { live: no_sales, test: no_sales });
   answer(server, 'GET /api/seller/statements', { live: [], test: [] });
   hasBalance({});
@@ -26,6 +27,7 @@ beforeEach(() => {
 
 const button = (name: string) => screen.findByRole('button', { name });
 const open = (connect = true) => openPage('/sales', server, { config: { ...config, connect } }).user;
+const openOrder = () => openPage(orderPage, server, { config: { ...config, connect: true } }).user;
 const posted = () => server.requests('POST').map(({ body }) => body);
 const itemOf = (title: string, over: Partial<Sale['items'][number]> = {}) => ({ ticketId: newId(), title, price: 10, status: 'valid' as const, ...over });
 
@@ -35,7 +37,7 @@ function hasBalance(over: Partial<SellerBalance>): void {
 
 function sold(over: Partial<Sale> = {}, outcome: Partial<Refund> = {}): Sale {
   const sale = saleOf(server.addOrder(server.addTicket(), { status: 'complete' }), { refundable: 20, ...over });
-  answer(server, 'GET /api/seller/sales', [sale]);
+  orderPage = serveOrder(server, sale);
   server.routes.set(`POST /api/orders/${sale.orderId}/refunds`, ({ body }) => {
     const { amount = 20 } = body as { amount?: number };
     sale.refunds.push({ id: newId(), status: 'succeeded', amount, ticketIds: [], source: 'seller', createdAt: at, ...outcome });
@@ -62,7 +64,7 @@ test('a debt and a refused payout are explained', async () => {
 
 test('a shop without payouts shows no balance', async () => {
   open(false);
-  await screen.findByText('No sales yet');
+  await screen.findByRole('region', { name: 'Statements' });
   expect(server.requests('GET /api/seller/balance')).toEqual([]);
 });
 
@@ -73,7 +75,6 @@ test('the link to the dashboard is fetched when it is wanted', async () => {
 });
 
 test('the totals add up when a resale has covered a chargeback', async () => {
-  sold();
   const plain = { ...no_sales, count: 1, sales: 0.3, fees: 0.1, net: 0.2 };
   answer(server, 'GET /api/seller/totals', { live: { ...plain, sales: 100, fees: 2.85, disputes: 100, net: 54.15 }, test: plain });
   open();
@@ -82,7 +83,6 @@ test('the totals add up when a resale has covered a chargeback', async () => {
 });
 
 test('statements start with the latest month, and leave out the columns without amounts', async () => {
-  sold();
   const june = statementOf('2047-06', { count: 2, sales: 200, fees: 10, net: 190, closing: { ...no_balance, held: 190 } });
   answer(server, 'GET /api/seller/statements', { live: [june, statementOf('2047-07', { fees: -5, refunds: 100, net: -95, paid: 95 })], test: [june] });
   open();
@@ -106,13 +106,13 @@ test.each<[string, Partial<Sale>]>([
   ['The resale was undone', { operatorRefunds: true, items: [itemOf('Gala', { status: 'void', toReseller: true })] }],
 ])('a sale says "%s"', async (text, over) => {
   sold(over);
-  open();
-  expect(await screen.findByRole('article')).toHaveTextContent(text);
+  openOrder();
+  expect(await screen.findByRole('region', { name: 'Money' })).toHaveTextContent(text);
 });
 
 test('an amount is checked, confirmed and then refunded', async () => {
   sold();
-  const user = open();
+  const user = openOrder();
   await user.click(await button('Refund an amount…'));
   const field = screen.getByLabelText('Amount');
   for (const wrong of ['0', 'all', '20.01']) {
@@ -139,7 +139,7 @@ test.each([
     if (others) sale.refunds.push({ id: newId(), status: 'succeeded', amount: 5, ticketIds: [], source: 'seller', createdAt: at });
     return { status: 400, body: { errors: [{ code: 'refund_too_large', message: 'Too much.' }] } };
   });
-  const user = open();
+  const user = openOrder();
   await user.click(await button('Refund an amount…'));
   await user.type(screen.getByLabelText('Amount'), '18{Enter}');
   await user.click(await button('Yes, refund $18.00'));
@@ -150,9 +150,9 @@ test.each([
 
 test('a refund that the seller’s money does not cover is not reported as made', async () => {
   sold({}, { status: 'failed', reason: 'not_covered' });
-  const user = open();
+  const user = openOrder();
   for (const name of ['Refund…', 'Refund $20.00']) await user.click(await button(name));
-  const notice = await within(screen.getByRole('article')).findByRole('status');
+  const notice = await within(screen.getByRole('region', { name: 'Money' })).findByRole('status');
   expect(notice).toHaveTextContent(/your money does not cover it.*The tickets stay valid.*ask the operator/);
   await waitFor(() => expect(notice).toHaveFocus());
 });
@@ -164,7 +164,7 @@ test('voiding needs a reason and a confirmation, and names the chosen tickets', 
     Object.assign(items[1] ?? {}, { status: 'void', voidReason: 'A bot' });
     return { status: 200, body: sale };
   });
-  const user = open();
+  const user = openOrder();
   await user.click(await button('Void without a refund…'));
   await user.click(screen.getByLabelText(/^Seat 1/));
   await user.click(await button('Void'));
@@ -179,7 +179,7 @@ test('voiding needs a reason and a confirmation, and names the chosen tickets', 
 test('the form warns if the refund of one ticket would end the others', async () => {
   const earlier: Refund = { id: newId(), status: 'succeeded', amount: 15, ticketIds: [], source: 'seller', createdAt: at };
   sold({ items: [itemOf('Seat 1'), itemOf('Seat 2')], total: 20, refunds: [earlier], endsWithLastRefund: true });
-  const user = open();
+  const user = openOrder();
   await user.click(await button('Refund…'));
   expect(screen.queryByText(/also those that are not chosen/)).toBeNull();
   await user.click(screen.getByLabelText(/^Seat 1/));
@@ -188,7 +188,7 @@ test('the form warns if the refund of one ticket would end the others', async ()
 
 test('a refund of the valid tickets leaves out a voided one', async () => {
   const { items } = sold({ items: [itemOf('Seat 1'), itemOf('Seat 2', { status: 'void', voidReason: 'A bot' })] });
-  const user = open();
+  const user = openOrder();
   for (const name of ['Refund…', 'Refund $10.00']) await user.click(await button(name));
   expect(posted()).toEqual([{ relist: false, ticketIds: [items[0]?.ticketId] }]);
 });
@@ -197,6 +197,6 @@ test('a refund includes what is owed, but not what is under way', async () => {
   const items = [itemOf('Seat 1'), itemOf('Seat 2', { status: 'void' }), itemOf('Seat 3', { status: 'void' })];
   const refunds = (['failed', 'pending'] as const).map((status, i): Refund => ({ id: newId(), status, amount: 10, ticketIds: [items[i + 1]?.ticketId ?? ''], source: 'seller', createdAt: at }));
   sold({ items, total: 30, owed: 20, refunds });
-  await open().click(await button('Refund…'));
+  await openOrder().click(await button('Refund…'));
   await button('Refund $20.00');
 });

@@ -3,6 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { Config, Order, Refund, Sale } from '@/lib/schema';
 import { config, FakeServer, newId, saleOf } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
+import { foundOf, serveOrder } from '@/testing/orders';
 
 let server: FakeServer;
 beforeEach(() => {
@@ -29,8 +30,7 @@ function challenged(onSync: (order: Order) => void) {
 
 function sold(over: Partial<Sale> = {}, ofOrder: Partial<Order> = {}) {
   const sale = saleOf(server.addOrder(server.addTicket(), { status: 'complete', ...ofOrder }), over);
-  serve(`/api/orders/${sale.orderId}/payment`, sale);
-  serve('/api/seller/sales', [sale]);
+  serveOrder(server, sale);
   serve('/api/seller/totals', { live: nothing, test: nothing });
   serve('/api/seller/statements', { live: [], test: [] });
   server.routes.set(`POST /api/orders/${sale.orderId}/refunds`, () => {
@@ -96,7 +96,7 @@ test('a ticket from a test payment is not stamped as paid', async () => {
 
 test('a refund whose answer is lost is made once', async () => {
   const sale = sold();
-  const { user } = openPage('/sales', server);
+  const { user } = openPage(`/office/orders/${sale.orderId}`, server);
   await user.click(await button('Refund…'));
   await user.click(screen.getByLabelText('Put the ticket back on sale'));
   server.failNext('POST /api/orders', 'lost');
@@ -108,8 +108,8 @@ test('a refund whose answer is lost is made once', async () => {
 });
 
 test('only the rest of a partly refunded sale is offered, and a refusal says why', async () => {
-  sold({ refunds: [refundOf('succeeded', 0.1), refundOf('succeeded', 0.2), refundOf('failed', 19.7)] });
-  const { user } = openPage('/sales', server);
+  const { orderId } = sold({ refunds: [refundOf('succeeded', 0.1), refundOf('succeeded', 0.2), refundOf('failed', 19.7)] });
+  const { user } = openPage(`/office/orders/${orderId}`, server);
   await user.click(await button('Refund…'));
   server.failNext('POST /api/orders', { status: 400, body: { errors: [{ message: 'The payment is disputed' }] } });
   await user.click(await button('Refund $19.70'));
@@ -117,8 +117,7 @@ test('only the rest of a partly refunded sale is offered, and a refusal says why
 });
 
 test.each([['inquiry', 1], ['open', 0], ['lost', 0], ['won', 1]] as const)('a sale with a dispute in state %s has %i refund buttons', async (status, count) => {
-  sold({ disputes: [{ id: 'du_1', status, amount: 20 }] });
-  openPage('/sales', server);
+  openPage(`/office/orders/${sold({ disputes: [{ id: 'du_1', status, amount: 20 }] }).orderId}`, server);
   await screen.findByText(/^(Dispute|Bank inquiry).*\$20\.00/);
   expect(screen.queryAllByRole('button', { name: 'Refund…' })).toHaveLength(count);
 });
@@ -142,17 +141,20 @@ test('a seller without a payout account is told the fee, and what is wrong with 
   expect(server.requests('POST')[0]?.body).toEqual({ country: 'xx', returnUrl: `${window.location.origin}/tickets/new` });
 });
 
-test('the operator finds a sale by its address and refunds it with the operator token', async () => {
-  const { orderId } = sold();
+test('the operator finds a sale with a reason and refunds it with the operator token', async () => {
+  const sale = sold();
   serve('/api/admin/stats', { serverTime: new Date().toISOString(), figures: [], routes: [] });
+  serve('/api/admin/orders', []);
+  server.routes.set('POST /api/admin/orders/search', () => ({ status: 200, body: [foundOf(sale)] }));
   sessionStorage.setItem('usher:operator-token', '"secret"');
-  const { user } = openPage('/operator?tab=money', server);
-  const panel = within(await screen.findByRole('region', { name: 'Payments' }));
-  await user.type(panel.getByLabelText('Order ID'), '/orders/{Enter}');
-  await panel.findByText('An order ID has 24 hexadecimal digits.');
-  await user.paste(orderId);
-  for (const name of ['Find the sale', 'Refund…', 'Refund $20.00']) await user.click(await panel.findByRole('button', { name }));
-  await panel.findByText('Refund pending: $20.00');
-  const headers = server.requests('POST')[0]?.headers;
-  expect([headers?.get('Authorization'), headers?.get('Usher-Acts-For')]).toEqual(['Bearer secret', null]);
+  const { user } = openPage('/operator?tab=orders', server);
+  await user.type(await screen.findByRole('searchbox'), sale.orderNumber);
+  await user.type(screen.getByLabelText('Reason'), 'A call{Enter}');
+  await user.click(await within(await screen.findByRole('table')).findByRole('link', { name: sale.orderNumber }));
+  for (const name of ['Refund…', 'Refund $20.00']) await user.click(await button(name));
+  await screen.findByText('Refund pending: $20.00');
+  expect(server.requests('POST').map(({ body, headers }) => [body, headers.get('Authorization'), headers.get('Usher-Acts-For')])).toEqual([
+    [{ text: sale.orderNumber, reason: 'A call' }, 'Bearer secret', null],
+    [{ relist: false }, 'Bearer secret', null],
+  ]);
 });

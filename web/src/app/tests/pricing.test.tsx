@@ -55,7 +55,7 @@ test('a resale names its category by number, not by position', async () => {
 test('the seller sees what buyers pay, and an edit keeps the order of the categories and what is hidden', async () => {
   const show = addTaxedShow(server, { status: 'draft', seats: 0, categories: for_members });
   answer(server, `PUT /api/shows/${show.id}`, show);
-  const { user } = openPage(`/shows/${show.id}/manage`, server);
+  const { user } = openPage(`/shows/${show.id}/manage?tab=prices`, server);
   const rows = within(await screen.findByRole('region', { name: 'What buyers pay' })).getAllByRole('row');
   expect(rows.slice(1).map((row) => row.textContent)).toEqual(['Stalls $30.00$33.71', 'House Hidden$10.00$12.31', 'Circle $20.00$23.01']);
   expect(screen.getByLabelText('Tax rate')).toHaveValue('7');

@@ -103,7 +103,7 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
         </p>
         {line === 'unauthorized' && <Notice tone="bad">{t`This link is revoked, or the session has ended. Waiting scans are kept on this device.`}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
-        <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
+        <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} holder={door.holderOf(shown.ticketId)} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
         <Button look={hasCamera ? 'plain' : 'primary'} onClick={toggleCamera}>
           {hasCamera ? t`Stop the camera` : t`Use the camera`}
         </Button>
@@ -113,7 +113,7 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
         <Section title={t`Conflicts (${{ count: conflicts.length }})`}>
           <ul className={css.rows}>
             {conflicts.map((scan) => (
-              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, t`Admitted offline at ${{ time: timeText(scan.at) }} by ${{ device: scan.device }}`, scan.reason]}>
+              <Row key={scan.scanId} lines={[door.holderOf(scan.ticketId), scan.label ?? scan.ticketId, t`Admitted offline at ${{ time: timeText(scan.at) }} by ${{ device: scan.device }}`, scan.reason]}>
                 <Button onClick={() => door.dismiss(scan)}>{t`Dismiss`}</Button>
               </Row>
             ))}
@@ -125,7 +125,7 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
         <Section title={t`Recent scans`}>
           <ul className={css.rows}>
             {recent.map((scan) => (
-              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, timeText(scan.at)]}>
+              <Row key={scan.scanId} lines={[door.holderOf(scan.ticketId), scan.label ?? scan.ticketId, timeText(scan.at)]}>
                 <Button onClick={() => undo(scan)}>{t`Undo`}</Button>
               </Row>
             ))}
@@ -140,13 +140,14 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
   );
 }
 
-function Verdict({ scan, undo, admit }: { scan: Scan; undo: (scan: Scan) => void; admit: () => void }): ReactNode {
+function Verdict({ scan, holder, undo, admit }: { scan: Scan; holder: string; undo: (scan: Scan) => void; admit: () => void }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
     <div ref={box} className={css.verdict} data-state={scan.state}>
       <p className={css.word}>{verdicts()[scan.state]}</p>
       {scan.reason && <p>{scan.reason}</p>}
+      {holder && <p className={css.name} dir="auto">{holder}</p>}
       {scan.label && <p dir="auto">{scan.label}</p>}
       {admits(scan) && <Button onClick={() => undo(scan)}>{t`Undo`}</Button>}
       {scan.isUncertain && <Button onClick={admit}>{t`Admit anyway`}</Button>}
@@ -204,7 +205,7 @@ function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
     <Section title={t`Look up`}>
       <div className={css.inline}>
         <Form label={t`Look up`} error={null} onSubmit={submit}>
-          <Field label={t`Door reference, e-mail, ticket number or seat`} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
+          <Field label={t`Name, door reference, e-mail, number or seat`} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
           <Button type="submit" busy={isPending}>
             {t`Look up`}
           </Button>
@@ -213,7 +214,7 @@ function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
       <p className="soft" role="status">
         {data?.length === 0
           ? t`No ticket matches.`
-          : (data?.length ?? 0) > rows_shown ? t`More tickets match. Type more to narrow them down.` : t`Ask for the door reference on the ticket: only its holder knows it. Numbers and seats are not secret. E-mail needs a connection.`}
+          : (data?.length ?? 0) > rows_shown ? t`More tickets match. Type more to narrow them down.` : t`Ask for the door reference on the ticket: only its holder knows it. Names, numbers and seats are not secret. E-mail needs a connection.`}
       </p>
       <ErrorNotice error={error} />
       <ul className={css.rows}>
@@ -221,7 +222,7 @@ function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
           ?.slice(0, rows_shown)
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
-            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && t`Door reference: ${{ reference: ticket.reference }}`, pauseOf(ticket) ?? ticketStates()[ticket.status]]}>
+            <Row key={ticket.id} lines={[door.holderOf(ticket.id), door.labelOf(ticket), ticket.reference && t`Door reference: ${{ reference: ticket.reference }}`, pauseOf(ticket) ?? ticketStates()[ticket.status]]}>
               {/* The second click of a double click would refuse the guest, or undo the first. */}
               {ticket.status === 'admitted' && <Button onClick={({ detail }) => detail < 2 && undo(scanOf(ticket))}>{t`Undo`}</Button>}
               {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={({ detail }) => detail < 2 && check({ ticketId: ticket.id, codeId: ticket.codeId })}>{t`Admit`}</Button>}

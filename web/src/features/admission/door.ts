@@ -11,6 +11,7 @@ import { seatText } from '@/lib/seat';
 import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue, type Dated } from '@/lib/venueTime';
 import { hex, readCode } from './code';
+import { byOrder, type DoorName, holderText, orderMatcher, readAll, readNames } from './doorList';
 
 const refusals = () => ({
   malformed: t`This is not a ticket code, or it is incomplete`,
@@ -42,6 +43,7 @@ export interface Scan {
 interface List {
   at: number;
   tickets: DoorTicket[];
+  names?: DoorName[];
   keys: TicketKeys['keys'];
   show?: Dated & { title: string; categories: { name: string; index?: number }[] };
 }
@@ -55,7 +57,7 @@ const answer_ms_max = 3_000;
 const list_age_ms_min = 30_000;
 const list_age_ms_per_ticket = 10;
 const settled_scans_kept = 20;
-const list_cache = 'usher-door';
+const list_cache = 'usher-door'; // lib/session.ts deletes it at sign-out
 
 export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(12)));
 export const timeText = (at: number | string): string => new Date(at).toLocaleString(locale(), { dateStyle: 'short', timeStyle: 'medium' });
@@ -76,6 +78,7 @@ export class Door {
   line: 'online' | 'offline' | 'unauthorized' = 'online';
   list: List | undefined;
   private tickets = new Map<string, DoorTicket>();
+  private orders = new Map<string, DoorName>();
   private readonly name: string;
   private readonly listeners = new Set<() => void>();
   private changes = 0;
@@ -108,6 +111,12 @@ export class Door {
     const category = categoryAt(this.list?.show?.categories ?? [], ticket.categoryIndex)?.name;
     const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
     return [ticket.title, date, category, seatText(ticket), t`No. ${{ serial: serial(ticket.id) }}`].filter(Boolean).join(' · ');
+  }
+
+  /** Empty if the list has none. Names are not stored with the scans, so an erased one is gone after the next reload. */
+  holderOf(ticketId: string | undefined): string {
+    const ticket = this.tickets.get(ticketId ?? '');
+    return ticket ? holderText(ticket, this.orders.get(ticket.orderId)) : '';
   }
 
   /** The ticket with this device's later scans applied. */
@@ -163,7 +172,10 @@ export class Door {
     }
     const compact = (text: string): string => text.toLowerCase().replace(/[\s,.-]/g, '');
     const wanted = compact(query);
+    const isNamed = orderMatcher(query);
+    const isOfOrder = ({ orderId }: DoorTicket): boolean => [this.orders.get(orderId)].some((order) => order && isNamed(order));
     const matches = (ticket: DoorTicket): boolean =>
+      isOfOrder(ticket) ||
       compact(ticket.reference ?? '') === wanted ||
       (wanted.length > 5 && ticket.id.includes(wanted)) ||
       compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
@@ -287,12 +299,10 @@ export class Door {
 
   private async loadList(): Promise<void> {
     const list: List = { at: Date.now(), tickets: [], keys: [] };
-    for (let path: string | null = `/api/door/lists/${this.showId ?? 'standalone'}`; path; ) {
-      const page: { data: DoorTicket[]; rest: string | null } = await send<DoorTicket[]>('GET', path, { bearer: this.token, organisation: this.organisation });
-      this.setLine('online');
-      list.tickets.push(...page.data);
-      path = page.rest;
-    }
+    const options = { bearer: this.token, organisation: this.organisation };
+    list.tickets = await readAll<DoorTicket>(`/api/door/lists/${this.showId ?? 'standalone'}`, options, () => this.setLine('online'));
+    // The door works without names, as it must during an upgrade.
+    if (this.showId) list.names = await readNames(this.showId, options).catch(() => this.list?.names);
     list.keys = (await send<TicketKeys>('GET', '/api/ticket-keys')).data.keys;
     if (this.showId) list.show = await send<List['show']>('GET', `/api/shows/${this.showId}`).then(({ data }) => data, () => this.list?.show);
     // The Cache API, because a large list does not fit into localStorage.
@@ -311,6 +321,7 @@ export class Door {
   private adopt(list: List): void {
     this.list = list;
     this.tickets = new Map(list.tickets.map((ticket) => [ticket.id, ticket]));
+    this.orders = byOrder(list.names ?? []);
     this.notify();
   }
 

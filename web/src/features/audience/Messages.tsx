@@ -47,7 +47,7 @@ export function Messages({ showId }: { showId: string }): ReactNode {
   const bind = binder(draft, change, preview.error);
   return (
     <div className={css.narrow}>
-      <h3>{t`Message to the ticket holders`}</h3>
+      <h2>{t`Message to the ticket holders`}</h2>
       <p className={css.small}>{t`Messages left now: ${left}. A show can send ${maxPerDay} a day and ${maxPerShow} in all.`}</p>
       <Form label={t`Message to the ticket holders`} error={preview.error} onSubmit={() => preview.mutate(draft)}>
         <Field label={t`Subject`} dir="auto" {...bind('subject')} />
@@ -63,7 +63,7 @@ export function Messages({ showId }: { showId: string }): ReactNode {
       {isSent && <Notice tone="good" outcome>{t`The message is on its way.`}</Notice>}
       {messages.length > 0 && (
         <>
-          <h3>{t`Sent messages`}</h3>
+          <h2>{t`Sent messages`}</h2>
           <ul className={css.rows} aria-label={t`Sent messages`}>
             {[...messages].reverse().map(({ id, subject, text, sentAt }) => (
               <li key={id}>

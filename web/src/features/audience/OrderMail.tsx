@@ -40,10 +40,9 @@ interface Props {
   sale: Sale;
   mayAct: boolean;
   operator?: { token: string; reason: string };
-  onNewAddress: (email: string) => void;
 }
 
-export function OrderMail({ sale, mayAct, operator, onNewAddress }: Props): ReactNode {
+export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
   const client = useQueryClient();
   const { sendsMail } = useShop();
   const path = `/api/orders/${sale.orderId}`;
@@ -56,23 +55,24 @@ export function OrderMail({ sale, mayAct, operator, onNewAddress }: Props): Reac
   });
   async function post(what: 'mail' | 'address', email?: string): Promise<void> {
     await once(`${what}:${sale.orderId}`, `${path}/${what}`, { email, reason: operator?.reason }, by);
-    if (email) onNewAddress(email);
     await client.invalidateQueries({ queryKey: keys.orders });
   }
+  const hasAddress = Boolean(sale.contact?.email) || !(sale.guest ?? sale.boxOffice);
   const mayCorrect = operator ? sale.guest !== undefined || Boolean(sale.boxOffice) : sale.guest === true;
   return (
     <>
       <ErrorNotice error={error} />
+      {data?.mail.length === 0 && <p className="soft">{t`No mail has been sent.`}</p>}
       <ul className={css.small} aria-label={t`Mail about this order`}>
         {data?.mail.map((mail) => (
-          <li key={mail.id}>{[t`Mail`, formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.error].filter(Boolean).join(' · ')}</li>
+          <li key={mail.id}>{[formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.error].filter(Boolean).join(' · ')}</li>
         ))}
       </ul>
-      {data?.sellerEmail && <a href={`mailto:${encodeURIComponent(data.sellerEmail).replace('%40', '@')}?subject=${sale.orderId}`}>{t`Write to the seller: ${{ email: data.sellerEmail }}`}</a>}
+      {data?.sellerEmail && <a href={`mailto:${encodeURIComponent(data.sellerEmail).replace('%40', '@')}?subject=${sale.orderNumber}`}>{t`Write to the seller: ${{ email: data.sellerEmail }}`}</a>}
       {mayAct && sendsMail && (
         <Disclosure
           items={[
-            sale.orderStatus === 'complete' && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={() => post('mail')} done={t`The mail is on its way.`} /> },
+            sale.orderStatus === 'complete' && hasAddress && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={() => post('mail')} done={t`The mail is on its way.`} /> },
             mayCorrect && { label: t`Correct the address…`, form: () => <AddressCorrection run={(email) => post('address', email)} /> },
           ]}
         />

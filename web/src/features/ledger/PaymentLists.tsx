@@ -5,6 +5,7 @@ import { Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
 import { formatDateTime, money } from '@/lib/format';
+import { Link, operatorsOrderPage } from '@/lib/router';
 import type { Debt, HeldProceeds, LedgerPayment, OpenDispute, StrandedTicket } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { type Decision, isPayable, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
@@ -135,7 +136,9 @@ function Facts({ payment, sentences, warning }: { payment: LedgerPayment } & Pic
   const { title, orderId, payeeId, paidAt, test } = payment;
   return (
     <div>
-      <strong dir="auto">{title}</strong>
+      <strong dir="auto">
+        <Link to={operatorsOrderPage(orderId)}>{title}</Link>
+      </strong>
       <p>{sentences.filter(Boolean).join(' ')}</p>
       {warning && <p className={css.urgent}>{warning}</p>}
       <small>{[test && 'Test payment', `Paid ${when(paidAt)}`, `Order\u00a0${orderId}`, payeeId && `Payee\u00a0${payeeId}`].filter(Boolean).join(' · ')}</small>

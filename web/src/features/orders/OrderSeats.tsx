@@ -29,7 +29,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
           <h2>{plural({ count: tickets.length }, { one: '# ticket', other: '# tickets' })}</h2>
           {!isShowTakenDown(order) && <ButtonLink to={`/shows/${showId}`}>{t`See the show`}</ButtonLink>}
         </div>
-        {order.offer && order.status === 'created' && <p>{t`It is your turn on the waiting list. When the time runs out, the offer goes to the next person.`}</p>}
+        {order.orderNumber && <p className="soft">{t`Order ${{ id: order.orderNumber }}`}</p>}
         <ul>
           {tickets.map(({ id, section, row, seat, category, price, status }) => (
             <li key={id}>

@@ -5,7 +5,7 @@ import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { outcomeProps } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { Receipt } from '@/components/Receipt';
-import { type PaperState, TicketPaper } from '@/components/TicketPaper';
+import { TicketPaper } from '@/components/TicketPaper';
 import { useAnnounced } from '@/lib/announce';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
@@ -17,6 +17,7 @@ import { reasonText } from './declines';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
 import { hasNoTicketLeft, lossOf, totalOf, wasLost } from './summary';
+import { UnpaidHead } from './UnpaidHead';
 import css from './OrderView.module.css';
 
 const eventNames = () => ({
@@ -85,25 +86,31 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const isOpen = order.status === 'created' || order.status === 'awaiting:payment';
   return (
     <>
-      <TicketPaper
-        hero
-        id={order.ticket.id}
-        title={order.ticket.title}
-        occasion={occasionText(order.show)}
-        price={totalOf(order)}
-        state={paperOf(order)}
-        stamp={expired && history.length === 0 ? null : stampOf(order, expired)}
-        note={order.status === 'created' ? t`Reserved for you` : wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
-      />
+      {isOpen ? (
+        <UnpaidHead order={order} />
+      ) : (
+        <TicketPaper
+          hero
+          id={order.ticket.id}
+          title={order.ticket.title}
+          occasion={occasionText(order.show)}
+          price={totalOf(order)}
+          state={order.status === 'cancelled' || hasNoTicketLeft(order) ? 'void' : 'open'}
+          stamp={expired && history.length === 0 ? null : stampOf(order, expired)}
+          note={wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
+        />
+      )}
       <div className={css.split}>
         <div className={css.side}>
-          {isOpen && <OrderSeats order={order} />}
           <Stage order={order} expired={expired} history={history} passes={passes.filter((pass) => pass.orderId === order.id)} />
           <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order, setPasses)}</Suspense>
           {!isOpen && <OrderSeats order={order} />}
           <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
         </div>
-        <OrderTrail history={totalOf(order) === 0 ? history.filter(({ event }) => !event.startsWith('refund')) : history} />
+        <div className={css.side}>
+          {isOpen && <OrderSeats order={order} />}
+          <OrderTrail history={totalOf(order) === 0 ? history.filter(({ event }) => !event.startsWith('refund')) : history} />
+        </div>
       </div>
     </>
   );
@@ -160,10 +167,6 @@ function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
   if (history.length === 0) return null;
   const lines = history.map((entry) => ({ ...entry, text: described(entry) })).filter(({ text }) => text);
   return <Receipt title={t`What happened`} lines={lines} />;
-}
-
-function paperOf(order: Order): PaperState {
-  return order.status === 'cancelled' || hasNoTicketLeft(order) ? 'void' : order.status === 'complete' ? 'open' : 'due';
 }
 
 function stampOf(order: Order, expired: boolean) {

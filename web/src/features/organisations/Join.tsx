@@ -43,7 +43,7 @@ export function Join(): ReactNode {
   const onSuccess = (joined: Organisation): void => {
     removeStored('session', storage_name);
     enter(joined);
-    navigate('/shows/mine', { replace: true });
+    navigate('/office', { replace: true });
     announce(t`You now work for ${{ name: isolated(joined.name) }}.`);
   };
   if (hasStatus(failureReason, 400)) return <Notice tone="bad">{t`This invitation is incomplete, has expired or was already used. Ask for a new one.`}</Notice>;

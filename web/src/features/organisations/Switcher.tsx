@@ -18,7 +18,7 @@ export function Switcher(): ReactNode {
   if (!user || all.every(({ id }) => id === user.id)) return null;
   const choose = (id: string): void => {
     // A page about one show or ticket, and whatever the query names, belong to the former organisation.
-    navigate(namesResource(path) ? '/shows/mine' : path);
+    navigate(namesResource(path) ? '/office' : path);
     chooseSeller(client, user.id, all.find((each) => each.id === id) ?? seller);
   };
   return (

@@ -17,7 +17,7 @@ const onboardingSteps = () => ({
   pending: { title: t`Your payout account is not ready yet`, body: t`Stripe needs more details, or is still checking them.`, action: t`Continue setup` },
 });
 
-/** `whenActive` are the actions of a seller whose account is ready. */
+/** `whenActive` are the actions of a seller whose account is ready. With `false`, such a seller is shown nothing. */
 export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
   const { connect = false, platformFeeBasisPoints = 0 } = useConfig();
   const { may } = useSeller();
@@ -26,7 +26,7 @@ export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
   if (!status || status === 'disabled') return <ErrorNotice error={account.failureReason} />;
   const percent = (platformFeeBasisPoints / 10_000).toLocaleString(locale(), { style: 'percent', maximumFractionDigits: 2 });
   const fee = platformFeeBasisPoints > 0 && <p>{t`The platform fee is ${percent} of each sale.`}</p>;
-  if (status === 'active') return <Notice tone="good" title={t`Payouts are set up`} actions={whenActive}>{fee}</Notice>;
+  if (status === 'active') return whenActive !== false && <Notice tone="good" title={t`Payouts are set up`} actions={whenActive}>{fee}</Notice>;
   return (
     <Notice tone="wait" title={onboardingSteps()[status].title}>
       <p>{onboardingSteps()[status].body}</p>

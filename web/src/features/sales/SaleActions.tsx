@@ -53,14 +53,19 @@ export function SaleActions(props: Props): ReactNode {
         {forVoid}
         {forRelist}
       </div>
-      {sale.boxOffice && sale.total > 0 && (open === 'tickets' || open === 'amount') && <Notice tone="wait">{t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}</Notice>}
       {open === 'tickets' && <TicketRefund {...props} />}
+      {open === 'amount' && <RefundSource {...props} />}
       {open === 'amount' && <AmountRefund {...props} />}
       {open === 'void' && <Voiding {...props} />}
       {open === 'relist' && <Relisting {...props} />}
-      {props.operatorToken && sale.payout && (open === 'tickets' || open === 'amount') && <p className={css.meta}>{t`If the seller’s money does not cover it, the shop pays and the seller owes it.`}</p>}
     </>
   );
+}
+
+/** Where the money of a refund comes from, if that is not the seller's share at the gateway. */
+function RefundSource({ sale, operatorToken }: Props): ReactNode {
+  if (sale.boxOffice && sale.total > 0) return <Notice tone="wait">{t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}</Notice>;
+  return operatorToken && sale.payout && <p className={css.meta}>{t`If the seller’s money does not cover it, the shop pays and the seller owes it.`}</p>;
 }
 
 function useRefund({ sale, operatorToken }: Props): (request: RefundRequest) => Promise<void> {
@@ -89,13 +94,14 @@ function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode }
   return { chosen: tickets.filter(({ ticketId }) => ids.includes(ticketId)), choice };
 }
 
-function TicketRefund(props: Props): ReactNode {
+/** With `only`, it offers no choice of tickets. */
+export function TicketRefund({ only, onDone, ...props }: Props & { only?: Item; onDone?: () => void }): ReactNode {
   const { sale } = props;
   const currency = useCurrency();
   const tickets = unrefundedTickets(sale);
-  const { chosen, choice } = useTicketChoice(tickets);
+  const { chosen, choice } = useTicketChoice(only ? [only] : tickets);
   const [relist, setRelist] = useState(sale.showId !== undefined);
-  const refund = useMutation({ mutationFn: useRefund(props) });
+  const refund = useMutation({ mutationFn: useRefund(props), onSuccess: onDone });
   const isPartial = chosen.length < tickets.length;
   const amount = refundOf(sale, chosen, currency.decimals);
   const takesTicket = tickets.some(isValid);
@@ -103,6 +109,7 @@ function TicketRefund(props: Props): ReactNode {
   const submit = (): void => refund.mutate({ relist, ticketIds: isPartial ? chosen.map(({ ticketId }) => ticketId) : undefined });
   return (
     <>
+      <RefundSource {...props} />
       {choice}
       <div className={css.actions}>
         {takesTicket && !sale.operatorRefunds && (

@@ -1,47 +1,21 @@
-// One sale as its seller or the operator sees it.
+// One sale as the box office sees it.
 import { t } from '@lingui/core/macro';
-import { type ReactNode, useState } from 'react';
-import { ErrorNotice, Notice } from '@/components/Notice';
-import { SaleStatus } from '@/components/SaleStatus';
-import type { ApiError } from '@/lib/api';
-import { formatDateTime, money } from '@/lib/format';
+import type { ReactNode } from 'react';
+import { formatDateTime } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
+import { Link } from '@/lib/router';
 import type { Sale } from '@/lib/schema';
-import { useSeller } from '@/lib/seller';
-import { useCurrency } from '@/lib/session';
-import { Amounts } from './Amounts';
-import { PayBack } from './PayBack';
-import { isDisputed, isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
-import { SaleActions } from './SaleActions';
-import { SaleFacts } from './SaleFacts';
+import { contactFacts, Facts } from './SaleFacts';
+import { SaleMoney } from './SaleMoney';
 import css from './sales.module.css';
-import { RefusalListener } from './useSaleCommand';
 
 // A cancelled show's tickets are `relisted` too, although nobody can buy them.
 const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket returned`, resold: t`Ticket resold` });
 
-interface Props {
-  sale: Sale;
-  operatorToken?: string;
-  children?: ReactNode; // further actions
-}
-
-export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
-  const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
-  const { may } = useSeller();
-  const { decimals } = useCurrency();
-  const covered = payout ? payout.covered - payout.withheld : 0;
-  const isPaid = sale.orderStatus === 'complete';
-  const isOwedAtCounter = sale.boxOffice !== undefined && owed > 0;
-  const mayRefund = operatorToken !== undefined || (sale.boxOffice ? may('counter') : !sale.operatorRefunds && may('manage'));
-  // PayBack refunds the rest of the sale, so it is offered only if that is exactly the debt.
-  const isAllOwed = isOwedAtCounter && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
-  // A new refund, a dispute, a lost ticket or a move closes the forms.
-  const stage = [sale.refunds.length, isDisputed(sale), isAllOwed, ...sale.items.filter(isValid).map(({ ticketId }) => ticketId)].join();
-  // Somebody else's change often causes a refusal, and also closes the form that would show it.
-  const [refusal, setRefusal] = useState<{ error: ApiError | undefined; stage: string }>();
+export function SaleCard({ sale }: { sale: Sale }): ReactNode {
+  const name = t`Order ${{ id: sale.orderNumber }}`;
   return (
-    <article className={css.sale} aria-label={t`Order ${{ id: sale.orderId }}`}>
+    <article className={css.sale} aria-label={name}>
       <header>
         {sale.items.map(({ ticketId, title, status, toReseller }) => (
           <div key={ticketId} className={css.actions}>
@@ -50,42 +24,12 @@ export function SaleCard({ sale, operatorToken, children }: Props): ReactNode {
           </div>
         ))}
         {sale.show && <p>{occasionText(sale.show)}</p>}
-        <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${t`Order ${{ id: sale.orderId }}`}`}</p>
+        <p className={css.meta}>
+          <span>{formatDateTime(new Date(sale.createdAt))}</span> · <Link to={`/office/orders/${sale.orderId}`}>{name}</Link>
+        </p>
       </header>
-      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{sale.payment?.status.startsWith('refund') ? t`This order was not completed, so its payment goes back to the buyer.` : t`This order has not been paid.`}</p>}
-      <SaleFacts sale={sale} hasLinks={operatorToken === undefined} />
-      <Proceeds sale={sale} />
-      {/* The shop sends no money for the box office, so PayBack explains that debt. */}
-      <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
-      <RefusalListener value={(error) => setRefusal({ error, stage })}>
-        {isOwedAtCounter && <PayBack key={`owed ${stage}`} sale={sale} mayRecord={isAllOwed && operatorToken === undefined && mayRefund} />}
-        {isNotCovered(sale.refunds.at(-1)) && (
-          <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
-            {operatorToken
-              ? t`A refund that you start is paid from the shop’s own money if necessary.`
-              : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
-          </Notice>
-        )}
-        {isPaid && mayRefund && !isAllOwed && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
-      </RefusalListener>
-      <ErrorNotice outcome error={refusal?.stage !== stage && refusal?.error} />
-      {children}
+      <Facts facts={contactFacts(sale.contact)} />
+      <SaleMoney sale={sale} />
     </article>
   );
-}
-
-/** Where the payee's share is, and what holds it back. */
-function Proceeds({ sale: { payout, needsReview } }: { sale: Sale }): ReactNode {
-  const currency = useCurrency();
-  const about = (amount: number | undefined, sentence: (amount: string) => string): string => (amount ? sentence(money(amount, currency)) : '');
-  const sentences = [
-    about(payout?.held, (held) => (payout?.releaseAt ? t`${{ amount: held }} is held until ${{ time: formatDateTime(new Date(payout.releaseAt)) }}.` : t`${{ amount: held }} is held.`)),
-    payout?.frozen && (payout.held > 0 ? t`A dispute holds money back until the bank has decided.` : t`If the dispute is lost, its amount has to be given back.`),
-    about(payout?.released, (amount) => t`${amount} has been released.`),
-    about(payout?.covered, (amount) => t`${amount} of the chargeback is covered by the ticket’s resale.`),
-    about(payout?.withheld, (amount) => t`${amount} was kept to cover a chargeback of the sale before this one.`),
-    about(payout?.debt, (amount) => t`${amount} has to be given back to the shop.`),
-    needsReview && t`No money moves automatically for this order until the operator has reviewed it. Ask the operator before you refund it.`,
-  ].filter(Boolean);
-  return sentences.length > 0 && <p>{sentences.join(' ')}</p>;
 }

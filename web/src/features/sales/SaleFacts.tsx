@@ -1,4 +1,4 @@
-// How a sale's price came about, who it is for, and its invoices. It lists only what the sale has.
+// How a sale's price came about, its invoices, and who it is for. It lists only what the sale has.
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { FileLink } from '@/components/FileLink';
@@ -9,35 +9,46 @@ import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './sales.module.css';
 
+type Fact = [name: string, value: string | false | 0 | undefined];
+
+export const contactFacts = (contact: Sale['contact'] = {}): Fact[] => [
+  [t`Name`, contact.name],
+  [t`E-mail`, contact.email],
+  [t`Postal address`, contact.address],
+  [t`Tax number`, contact.taxId],
+];
+
+export function Facts({ facts }: { facts: Fact[] }): ReactNode {
+  const known = facts.filter(([, value]) => value);
+  if (known.length === 0) return null;
+  return (
+    <dl className={css.facts}>
+      {known.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>
+            <bdi>{value}</bdi>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 /** A link cannot carry the operator's token, so the operator gets the documents' numbers without `hasLinks`. */
 export function SaleFacts({ sale, hasLinks }: { sale: Sale; hasLinks: boolean }): ReactNode {
   const currency = useCurrency();
-  const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, contact = {}, invoices = [] } = sale;
-  const facts = [
+  const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, invoices = [] } = sale;
+  const facts: Fact[] = [
     [t`Box office`, boxOffice && paymentNames()[boxOffice]],
     [t`Promo code`, code],
     [t`Discount`, discount && money(discount, currency)],
     [t`Included booking fee`, bookingFee && money(bookingFee, currency)],
     [t`Included tax (${{ rate: percentText(taxRate ?? 0) }})`, taxRate !== undefined && money(tax, currency)],
-    [t`Name`, contact.name],
-    [t`E-mail`, contact.email],
-    [t`Postal address`, contact.address],
-    [t`Tax number`, contact.taxId],
-  ].filter((fact): fact is [string, string] => Boolean(fact[1]));
+  ];
   return (
     <>
-      {facts.length > 0 && (
-        <dl className={css.facts}>
-          {facts.map(([name, value]) => (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>
-                <bdi>{value}</bdi>
-              </dd>
-            </div>
-          ))}
-        </dl>
-      )}
+      <Facts facts={facts} />
       {(invoices.length > 0 || sale.invoicePending) && (
         <ul className={css.actions} aria-live="polite">
           {invoices.map(({ kind, number, url }) => {

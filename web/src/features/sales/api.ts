@@ -1,8 +1,9 @@
 // Requests about sales, refunds and payouts.
-import { type InfiniteData, useInfiniteQuery, type UseInfiniteQueryResult, useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { type Answer, type Options, send } from '@/lib/api';
+import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import { type Options, send } from '@/lib/api';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
+import { useOwn } from '@/lib/office';
 import type { Refund, Sale, SellerAccount, SellerTotals } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 
@@ -10,51 +11,23 @@ import { useSeller } from '@/lib/seller';
 const sales_key = [...keys.orders, 'sales'];
 const own = { fresh: true, own: true };
 const account_poll_ms = 10_000;
+const idle_poll_ms = 15_000;
 
 // The event feed tells only the buyer of refunds and disputes, so these views poll. A refund that awaits cover may wait for days.
-const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds, invoicePending }) => invoicePending || refunds.some(({ status, awaitsCover }) => status === 'requested' && !awaitsCover)) ? 1_000 : 15_000);
+const poll_ms = ({ refunds, invoicePending }: Sale): number => (invoicePending || refunds.some(({ status, awaitsCover }) => status === 'requested' && !awaitsCover) ? 1_000 : idle_poll_ms);
 
-export const rowsOf = (list: { pages: Answer<Sale[]>[] } | undefined): Sale[] => list?.pages.flatMap((page) => page.data) ?? [];
-
-export function useSales(pageLimit: number): UseInfiniteQueryResult<InfiniteData<Answer<Sale[]>>> {
-  const { organisation } = useSeller();
-  return useInfiniteQuery({
-    queryKey: [...sales_key, 'list', organisation],
-    queryFn: ({ pageParam, signal }) => send<Sale[]>('GET', pageParam, { ...own, organisation, signal }),
-    initialPageParam: `/api/seller/sales?limit=${pageLimit}`,
-    getNextPageParam: (page) => page.rest,
-    staleTime: 0,
-    refetchInterval: ({ state }) => poll_ms(rowsOf(state.data)),
-  });
+export function useTotals(): UseQueryResult<SellerTotals> {
+  return useOwn<SellerTotals>(sales_key, '/api/seller/totals', () => idle_poll_ms);
 }
 
-/** The totals are read again only when one of the `shown` sales changes. */
-export function useTotals(shown: Sale[]): UseQueryResult<SellerTotals> {
-  const { organisation } = useSeller();
+/** A sale for its seller, or with `bearer` for the operator. `known` is shown until it has been read. */
+export function useStaffSale(orderId: string, bearer?: string, known?: Sale): UseQueryResult<Sale> {
   return useQuery({
-    queryKey: [...sales_key, 'totals', organisation, shown.map(({ orderId, net, refunded }) => [orderId, net, refunded])],
-    queryFn: async ({ signal }) => (await send<SellerTotals>('GET', '/api/seller/totals', { ...own, organisation, signal })).data,
-    placeholderData: (previous) => previous,
-  });
-}
-
-/** One of the seller's sales. `known` is shown until it has been read. */
-export function useSellerSale(orderId: string, known?: Sale): UseQueryResult<Sale> {
-  return useQuery({
-    queryKey: [...sales_key, 'one', orderId],
-    queryFn: async ({ signal }) => (await send<Sale>('GET', `/api/orders/${orderId}/payment`, { ...own, signal })).data,
+    queryKey: [...sales_key, bearer ? 'operator' : 'one', orderId],
+    queryFn: async ({ signal }) => (await send<Sale>('GET', `/api/orders/${orderId}/payment`, { ...own, ...by(bearer), signal })).data,
     initialData: known,
     gcTime: 0,
-    refetchInterval: ({ state }) => state.data !== undefined && poll_ms([state.data]),
-  });
-}
-
-export function useOperatorSale(orderId: string, bearer: string): UseQueryResult<Sale> {
-  return useQuery({
-    queryKey: [...sales_key, 'operator', orderId],
-    queryFn: async ({ signal }) => (await send<Sale>('GET', `/api/orders/${orderId}/payment`, { bearer, fresh: true, signal })).data,
-    gcTime: 0,
-    refetchInterval: ({ state }) => state.data !== undefined && poll_ms([state.data]),
+    refetchInterval: ({ state }) => state.data !== undefined && poll_ms(state.data),
   });
 }
 

@@ -22,6 +22,7 @@ import { useShop } from '@/lib/shop';
 import { readStored } from '@/lib/storage';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
+import { exchangeFor, withCount } from './bestAvailable';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
@@ -119,10 +120,14 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
 function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer: Offer }) {
   const currency = useCurrency();
   const { number, left, accessible } = offer;
-  const quantity = cart.quantities[number] ?? 0;
-  const most = Math.max(quantity, Math.min(left - accessible, quantity + roomFor(offer)));
+  const count = countOf(cart, offer);
+  const most = Math.max(count, Math.min(left - accessible, count + roomFor(offer)));
+  const setCount = (wanted: number): void => {
+    const { quantity, seats } = withCount(cart.seats, number, wanted);
+    change({ seats, quantities: { ...cart.quantities, [number]: quantity } });
+  };
   const owner = show.categories.find(({ name, hidden }) => name === offer.sharesWith && !hidden);
-  const kind = offer.seats === undefined ? t`General admission` : t`Best available seats`;
+  const kind = offer.seats === undefined ? t`General admission` : count > (cart.quantities[number] ?? 0) ? t`With seats that you chose` : t`Best available seats`;
   return (
     <li className={css.line}>
       <div>
@@ -133,7 +138,7 @@ function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer
         </p>
         {accessible > 0 && <p className={css.small}>{t`Wheelchair or companion places among them: ${{ count: accessible }}. Choose those on the map.`}</p>}
       </div>
-      <Stepper category={offer.name} value={quantity} most={most} onChange={(value) => change({ quantities: { ...cart.quantities, [number]: value } })} />
+      <Stepper category={offer.name} value={count} most={most} onChange={setCount} />
     </li>
   );
 }
@@ -181,9 +186,13 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
   const onToggle = (seat: Seat) => {
     setTapped(seat.index);
     const others = cart.seats.filter(({ index }) => index !== seat.index);
-    const offer = offered[seat.category]?.find((each) => roomFor(each) > 0);
+    const fitting = offered[seat.category] ?? [];
+    const quantityOf = ({ number }: Offer): number => cart.quantities[number] ?? 0;
+    const { replaced, category } = exchangeFor(fitting, offers.filter((each) => each.seats), quantityOf);
+    const offer = category ?? fitting.find((each) => replaced !== undefined || roomFor(each) > 0);
+    const quantities = replaced ? { ...cart.quantities, [replaced.number]: quantityOf(replaced) - 1 } : cart.quantities;
     if (stateOf(seat) !== 'free') change({ seats: others });
-    else if (offer) change({ seats: [...others, { index: seat.index, category: offer.number }] });
+    else if (offer) change({ quantities, seats: [...others, { index: seat.index, category: offer.number }] });
     else if (fullText) announce(fullText);
   };
   const choice = { hall, legend, stateOf, onToggle };

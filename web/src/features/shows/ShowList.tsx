@@ -4,6 +4,7 @@ import { type InfiniteData, keepPreviousData, useInfiniteQuery, type UseInfinite
 import { Artwork } from '@/components/Artwork';
 import { Button } from '@/components/Button';
 import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
+import { posterStockOf } from '@/components/seed';
 import type { Answer } from '@/lib/api';
 import { money } from '@/lib/format';
 import { Link } from '@/lib/router';
@@ -15,7 +16,6 @@ import { fullPriceOf, includedText } from './prices';
 import css from './posters.module.css';
 import { showStates } from './states';
 
-const paper_stocks = 7;
 const eager_posters = 4;
 
 /** A seller's own shows. */
@@ -54,7 +54,7 @@ function ShowCard({ card: { id, dates, lead: show }, to, isPartial, isEager }: {
   const isSoldOut = show.status === 'on_sale' && show.soldOut;
   const isClosed = isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status);
   return (
-    <li className={css.card} data-stock={parseInt(id.slice(8, 16), 16) % paper_stocks}>
+    <li className={css.card} data-stock={posterStockOf(id)}>
       <div className={css.poster}>{show.picture ? <img src={show.picture.small} alt="" loading={isEager ? 'eager' : 'lazy'} /> : <Artwork id={id} />}</div>
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
       {dates.length > 1 && <p className={css.moreDates}>{t`and other dates`}</p>}

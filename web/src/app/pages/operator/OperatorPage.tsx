@@ -10,33 +10,22 @@ import { Engine } from '@/features/operator/Engine';
 import { Events } from '@/features/operator/Events';
 import { Identity } from '@/features/operator/Identity';
 import type { Readings } from '@/features/operator/samples';
-import { OperatorPayments } from '@/features/sales/OperatorPayments';
 import { useLocation } from '@/lib/router';
 import { type OperatorTab, tabIn } from '../../operatorTabs';
-import { OrderSupport } from './OrderSupport';
+import { OperatorOrders } from './OperatorOrders';
 
 const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
+  orders: { lead: 'Every seller’s orders. Buyers’ names appear only in a search, which enters the audit log.', content: (token) => <OperatorOrders token={token} /> },
   support: {
-    lead: 'Orders, accounts, organisations, listings, shows and reservations, with the audit log.',
+    lead: 'Accounts, organisations, listings, shows and reservations, with the audit log.',
     content: (token) => (
-      <>
-        <OrderSupport token={token} />
-        <Moderation token={token}>
-          <Organisations token={token} />
-          <OperatorHolds token={token} />
-        </Moderation>
-      </>
+      <Moderation token={token}>
+        <Organisations token={token} />
+        <OperatorHolds token={token} />
+      </Moderation>
     ),
   },
-  money: {
-    lead: 'The shop’s books, debts, disputes and payouts.',
-    content: (token) => (
-      <>
-        <OperatorLedger token={token} />
-        <OperatorPayments token={token} />
-      </>
-    ),
-  },
+  money: { lead: 'The shop’s books, debts, disputes and payouts.', content: (token) => <OperatorLedger token={token} /> },
   mail: { lead: 'Mail that waits to be sent, and mail that has failed.', content: (token) => <Outbox token={token} /> },
   identity: { lead: 'How the shop appears on its pages, in its mail and on its tickets.', content: (token) => <Identity token={token} /> },
   events: { lead: 'What is committed, and who subscribes to it.', content: (token, { latest }) => <Events token={token} stats={latest.stats} /> },

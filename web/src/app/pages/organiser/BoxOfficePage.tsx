@@ -7,7 +7,7 @@ import { hasEnded } from '@/components/ShowSelect';
 import { CashReport } from '@/features/boxOffice/CashReport';
 import { Sold } from '@/features/boxOffice/Sold';
 import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
-import { useSellerSale } from '@/features/sales/api';
+import { useStaffSale } from '@/features/sales/api';
 import { OwedSales } from '@/features/sales/OwedSales';
 import { SaleCard } from '@/features/sales/SaleCard';
 import type { Show } from '@/features/shows/api';
@@ -53,7 +53,7 @@ function Customer({ show }: { show: Show }): ReactNode {
 }
 
 function LastSale({ sold, onNext }: { sold: Sale; onNext: () => void }): ReactNode {
-  const { data: latest = sold } = useSellerSale(sold.orderId, sold);
+  const { data: latest = sold } = useStaffSale(sold.orderId, undefined, sold);
   const sale = useSeatTitles(latest);
   return (
     <>

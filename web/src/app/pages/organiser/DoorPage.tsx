@@ -1,6 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { ButtonLink } from '@/components/Button';
+import css from '@/components/office.module.css';
 import { Page, PageHead } from '@/components/Page';
+import { GuestList } from '@/features/admission/GuestList';
 import { Scanner } from '@/features/admission/Scanner';
 import { ShowChoice } from '@/features/admission/ShowChoice';
 import { StaffLinks } from '@/features/admission/StaffLinks';
@@ -12,9 +15,11 @@ import { NotPermitted } from './Permitted';
 const tokenInAddress = (): string | undefined => /^#(door_\w+)/.exec(window.location.hash)?.[1];
 
 // The choice is part of the address, so that a reload without a connection opens the same scanner.
-const addressFor = (show: string, organisation: string | undefined): string => `/door?${new URLSearchParams({ show, ...(organisation ? { organisation } : {}) })}${window.location.hash}`;
+const addressFor = (show: string, organisation: string | undefined, path = '/door'): string => `${path}?${new URLSearchParams({ show, ...(organisation ? { organisation } : {}) })}${window.location.hash}`;
 
-export function DoorPage(): ReactNode {
+export const GuestListPage = (): ReactNode => <DoorPage isGuestList />;
+
+export function DoorPage({ isGuestList = false }: { id?: string; isGuestList?: boolean }): ReactNode {
   const user = useCurrentUser();
   const seller = useSeller();
   const { search } = useLocation();
@@ -32,11 +37,24 @@ export function DoorPage(): ReactNode {
   const choose = useCallback((show: string): void => navigate(addressFor(show, own), { replace: true }), [own]);
   if (!token && user === null) return <Redirect to={wayIn()} />;
   if (!token && !seller.may('admit')) return <NotPermitted />;
+  if (isGuestList && showId) {
+    return (
+      <Page title={t`Guest list`}>
+        <GuestList showId={showId} token={token} organisation={organisation} back={<ButtonLink to={addressFor(showId, organisation)}>{t`Check-in`}</ButtonLink>} />
+      </Page>
+    );
+  }
+  const links = (
+    <p className={css.row}>
+      <Link to={addressFor('', own)}>{t`Choose another show`}</Link>
+      {showId && <Link to={addressFor(showId, organisation, '/door/guests')}>{t`Guest list`}</Link>}
+    </p>
+  );
   return (
     <Page narrow title={t`Check-in`}>
       <PageHead title={t`Check-in`} lead={t`Scan with the camera or a hand scanner, or look a ticket up.`} />
       {showId || chosen === 'standalone' ? (
-        <Scanner key={`${showId} ${token} ${organisation}`} showId={showId} token={token} organisation={organisation} change={<Link to={addressFor('', own)}>{t`Choose another show`}</Link>} />
+        <Scanner key={`${showId} ${token} ${organisation}`} showId={showId} token={token} organisation={organisation} change={links} />
       ) : (
         <ShowChoice key={token} token={token} organisation={own} skipsIfEmpty={chosen === null} onChoose={choose} />
       )}

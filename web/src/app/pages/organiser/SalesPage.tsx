@@ -1,10 +1,11 @@
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
+import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
 import { Balance, DashboardLink } from '@/features/ledger/Balance';
 import { OwnStatements } from '@/features/ledger/Statements';
 import { Payouts } from '@/features/sales/Payouts';
-import { SellerSales } from '@/features/sales/SellerSales';
+import { SellerTotals } from '@/features/sales/SellerTotals';
 import { useSeller } from '@/lib/seller';
 import { Permitted } from './Permitted';
 
@@ -13,10 +14,13 @@ export function SalesPage(): ReactNode {
   return (
     <Permitted to="sales">
       <Page title={t`Sales and payouts`}>
-        <PageHead title={t`Sales and payouts`} lead={t`What you have sold, and what is left after fees and refunds.`} />
-        <Payouts whenActive={may('own') && <DashboardLink />} />
+        <PageHead title={t`Sales and payouts`} lead={t`What you have sold, and what is left after fees and refunds.`}>
+          <ButtonLink to="/office/orders">{t`Orders and refunds`}</ButtonLink>
+        </PageHead>
+        <Payouts whenActive={may('own') ? <DashboardLink /> : null} />
         {may('manage') && <Balance />}
-        <SellerSales>{may('manage') && <OwnStatements />}</SellerSales>
+        {may('manage') && <SellerTotals />}
+        {may('manage') && <OwnStatements />}
       </Page>
     </Permitted>
   );

@@ -12,6 +12,7 @@ import { updateChoice, useSeller } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
 
 export { Switcher } from '@/features/organisations/Switcher';
+export { AreaNavigation } from '../../AreaNavigation';
 
 export function OrganiserArea({ children }: { children: ReactNode }): ReactNode {
   const client = useQueryClient();

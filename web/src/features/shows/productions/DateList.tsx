@@ -13,10 +13,9 @@ import { showStates } from '../states';
 interface Props {
   production: Production;
   to: (date: ProductionDate) => string;
-  note?: (date: ProductionDate) => ReactNode;
 }
 
-export function DateList({ production: { dates, timeZone }, to, note }: Props): ReactNode {
+export function DateList({ production: { dates, timeZone }, to }: Props): ReactNode {
   const currency = useCurrency();
   return (
     <Section title={t`Dates`} beside={<p className={css.small}>{t`Times in ${{ zone: timeZone }}`}</p>}>
@@ -33,7 +32,6 @@ export function DateList({ production: { dates, timeZone }, to, note }: Props): 
                 <span className={isClosed ? css.lost : undefined}>{status === 'unavailable' ? t`Not available at the moment` : isSoldOut ? t`Sold out` : showStates()[status]}</span>
                 {lowestPrice !== undefined && !isClosed && <span>{t`from ${{ price: money(lowestPrice, currency) }}`}</span>}
               </p>
-              {note?.(date)}
             </li>
           );
         })}

@@ -27,6 +27,13 @@ interface Props {
   onChange: (categories: CategoryDraft[]) => void;
 }
 
+/** A further price is mostly for the same places, as a child's is. It must not enlarge the hall unasked. */
+function newCategory(categories: CategoryDraft[]): CategoryDraft {
+  const owners = categories.filter(({ name, sharesWith }) => name && !sharesWith);
+  const owner = owners.find(({ capacity, hidden }) => capacity === null && !hidden) ?? owners.find(({ hidden }) => !hidden) ?? owners[0];
+  return { name: '', price: '', capacity: owner ? null : '100', sharesWith: owner?.name ?? '', hidden: false, isFixed: false };
+}
+
 export function CategoryFields({ categories, error, onChange }: Props) {
   const currency = useCurrency();
   const hintId = useId();
@@ -48,12 +55,13 @@ export function CategoryFields({ categories, error, onChange }: Props) {
             <Field label={t`Price`} value={price} affix={signOf(currency)} inputMode="decimal" errors={errors('price')} onChange={(event) => set({ price: event.target.value })} />
             <Select
               label={t`Places`}
+              hint={sharesWith ? t`It adds no places.` : undefined}
               disabled={isFixed}
               value={sharesWith ? shared + sharesWith : capacity === null ? 'seated' : 'standing'}
               options={[['standing', t`General admission`], ['seated', t`Numbered seats`], ...owners.map((each): [string, string] => [shared + each.name, t`Same as ${{ name: each.name }}`])]}
               onChange={(kind) => set({ capacity: kind === 'standing' ? '100' : null, sharesWith: kind.startsWith(shared) ? kind.slice(shared.length) : '' })}
             />
-            {capacity !== null && <Field label={t`Capacity`} value={capacity} inputMode="numeric" errors={errors('capacity')} onChange={(event) => set({ capacity: event.target.value })} />}
+            {capacity !== null && <Field label={t`Capacity`} hint={categories.length > 1 && t`In addition to the other categories.`} value={capacity} inputMode="numeric" errors={errors('capacity')} onChange={(event) => set({ capacity: event.target.value })} />}
             <label className={css.check}>
               <input type="checkbox" checked={hidden} aria-describedby={hintId} onChange={(event) => set({ hidden: event.target.checked })} />
               {t`Hidden`}
@@ -67,7 +75,7 @@ export function CategoryFields({ categories, error, onChange }: Props) {
         );
       })}
       <div>
-        <Button onClick={() => onChange([...categories, { name: '', price: '', capacity: '100', sharesWith: '', hidden: false, isFixed: false }])}>{t`Add a category`}</Button>
+        <Button onClick={() => onChange([...categories, newCategory(categories)])}>{t`Add a category`}</Button>
       </div>
     </div>
   );

@@ -1,6 +1,7 @@
 // What a show has sold: totals, a chart, categories and the export.
 import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
+import { BarChart } from '@/components/BarChart';
 import { LoadFailure, Section, TicketSkeletons } from '@/components/Page';
 import { send } from '@/lib/api';
 import { durationText, formatCount, formatDateTime, money } from '@/lib/format';
@@ -30,7 +31,7 @@ export function SalesView({ show }: { show: Show }) {
   const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma';
   const links = (
     <div className={css.row}>
-      <Link to="/sales">{t`Orders and refunds`}</Link>
+      <Link to={`/office/orders?show=${show.id}`}>{t`Orders and refunds`}</Link>
       <a href={`/api/shows/${show.id}/sales.csv?separator=${separator}`} download>
         {t`Export CSV`}
       </a>
@@ -81,21 +82,9 @@ function Chart({ timeline, intervalMs }: ShowSales) {
   const padding = Math.max(0, bars_min - timeline.length);
   const start = Date.parse(timeline[0].from);
   const timeOf = (bar: number) => formatDateTime(new Date(start + bar * intervalMs));
-  const caption = t`Tickets sold. Each bar is ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`;
-  return (
-    <figure>
-      <figcaption className={css.small}>{caption}</figcaption>
-      <svg className={css.chart} role="img" aria-label={caption} viewBox={`${-padding} 0 ${padding + timeline.length} ${peak}`} preserveAspectRatio="none">
-        {timeline.map(({ from, tickets, takings }, i) => (
-          <rect key={from} x={i + 0.1} width={0.8} y={peak - tickets} height={tickets}>
-            <title>{`${timeOf(i)}: ${plural({ count: tickets }, { one: '# ticket', other: '# tickets' })}, ${money(takings, currency)}`}</title>
-          </rect>
-        ))}
-      </svg>
-      <p className={css.axis}>
-        <span>{timeOf(-padding)}</span>
-        <span>{timeOf(timeline.length)}</span>
-      </p>
-    </figure>
-  );
+  const bars = [...Array.from({ length: padding }, () => ({ tickets: 0, takings: 0 })), ...timeline].map(({ tickets, takings }, i) => ({
+    value: tickets,
+    text: `${timeOf(i - padding)}: ${plural({ count: tickets }, { one: '# ticket', other: '# tickets' })}, ${money(takings, currency)}`,
+  }));
+  return <BarChart caption={t`Tickets sold. Each bar is ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`} bars={bars} axis={[timeOf(-padding), timeOf(timeline.length)]} />;
 }

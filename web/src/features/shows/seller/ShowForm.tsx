@@ -90,7 +90,12 @@ function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): obj
   return { ...edits, ...Object.fromEntries(minutes), ...pricing, categories };
 }
 
-export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; onUnsaved?: OnUnsaved }) {
+export type ShowFormPart = 'details' | 'rules' | 'prices';
+
+const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent'];
+
+/** Without `part`, it has all fields. */
+export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; part?: ShowFormPart; onUnsaved?: OnUnsaved }) {
   const { organisation } = useSeller();
   const client = useQueryClient();
   const currency = useCurrency();
@@ -108,7 +113,7 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
   const onSuccess = (saved: Staged, sent: Edits) => {
     client.setQueryData(keyOf(saved), saved);
     if (show) setEdits((now) => (now === sent ? {} : now));
-    else navigate(`/${kind}s/${saved.id}/manage`);
+    else navigate(`/${kind}s/${saved.id}/manage?tab=seats`);
   };
 
   const stored: Partial<Record<Name, string | number | null>> & { hasDefaultEnd?: boolean } = show ?? {};
@@ -120,10 +125,12 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
   const minutes = (name: Name) => field(name, { inputMode: 'numeric' });
   const isShow = kind === 'show';
   const absent: readonly string[] = isShow ? minute_fields : ['startsAt', 'doorsAt', 'endsAt', 'saleClosesAt'];
-  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => !absent.includes(name)), ...pricing_fields, ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const has = (wanted: ShowFormPart): boolean => (part ?? wanted) === wanted;
+  const price_fields = [...pricing_fields, ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => !absent.includes(name) && has(rule_fields.includes(name) ? 'rules' : 'details')), ...dateFieldNames(save.variables?.dates), ...(has('prices') ? price_fields : [])];
 
-  return (
-    <Form label={t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
+  const details = (
+    <>
       <div className={css.fields}>
         {field('title', { dir: 'auto' })}
         {field('venue', { dir: 'auto' })}
@@ -137,6 +144,19 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
         {isShow ? time('doorsAt') : minutes('doorsMinutesBefore')}
         {isShow ? time('endsAt') : minutes('durationMinutes')}
         {field('timeZone', show && !isShow ? { readOnly: true } : { list: `${id}-zones` })}
+      </div>
+      <datalist id={`${id}-zones`}>
+        {Intl.supportedValuesOf('timeZone').map((zone) => (
+          <option key={zone} value={zone} />
+        ))}
+      </datalist>
+      {show && show.status !== 'draft' && <p className={css.small}>{t`If you change the title, place or times, ticket holders get a mail with a new PDF.`}</p>}
+    </>
+  );
+  const rules = (
+    <>
+      {!part && <h2>{t`Sale rules`}</h2>}
+      <div className={css.fields}>
         {time('saleOpensAt')}
         {isShow ? time('saleClosesAt') : minutes('saleClosesMinutesBefore')}
         {field('limitPerBuyer', { inputMode: 'numeric' })}
@@ -145,14 +165,19 @@ export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production
         {field('resaleCapPercent', { inputMode: 'numeric' })}
       </div>
       <Check checked={edits.needsAccount ?? show?.needsAccount ?? false} onChange={({ target }) => setEdits({ ...edits, needsAccount: target.checked })}>{t`Sell only to accounts with a confirmed e-mail address`}</Check>
-      <datalist id={`${id}-zones`}>
-        {Intl.supportedValuesOf('timeZone').map((zone) => (
-          <option key={zone} value={zone} />
-        ))}
-      </datalist>
-      <PricingFields show={show} edits={edits} error={error} onChange={(change) => setEdits({ ...edits, ...change })} />
+    </>
+  );
+  const prices = (
+    <>
       <CategoryFields categories={categories} error={error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
-      {show && show.status !== 'draft' && <p className={css.small}>{t`If you change the title, place or times, ticket holders get a mail with a new PDF.`}</p>}
+      <PricingFields show={show} edits={edits} error={error} onChange={(change) => setEdits({ ...edits, ...change })} />
+    </>
+  );
+  return (
+    <Form label={part === 'prices' ? t`Prices` : part === 'rules' ? t`Sale rules` : t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
+      {has('details') && details}
+      {has('prices') && prices}
+      {has('rules') && rules}
       <ErrorNotice error={error} fields={shownAtFields} actions={approvalAction(error)} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>

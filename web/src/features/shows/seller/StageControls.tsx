@@ -1,4 +1,4 @@
-// Publish, stop, resume and cancel.
+// Publish, stop and resume.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -11,21 +11,17 @@ import { venueTime } from '@/lib/venueTime';
 import { type Show, showKey } from '../api';
 import { showStates } from '../states';
 
-type Action = 'publish' | 'stop' | 'cancel';
+type Action = 'publish' | 'stop';
 
 /** `unsaved` says what the seller must finish before the sale can start. */
 export function StageControls({ show, unsaved }: { show: Show; unsaved: string[] }) {
   const client = useQueryClient();
   const { may } = useSeller();
-  const [isAsking, setAsking] = useState(false);
   const [wasRefused, setRefused] = useState(false);
   if (wasRefused && unsaved.length === 0) setRefused(false);
   const move = useMutation({
     mutationFn: (action: Action) => command<Show>('POST', `/api/shows/${show.id}/${action}`, {}),
-    onSuccess: (moved) => {
-      client.setQueryData(showKey(show.id), moved);
-      setAsking(false);
-    },
+    onSuccess: (moved) => client.setQueryData(showKey(show.id), moved),
   });
   const button = (action: Action, label: string) => (
     <Button look={action === 'stop' ? 'plain' : 'primary'} busy={move.isPending} onClick={() => (action === 'publish' && unsaved.length > 0 ? setRefused(true) : move.mutate(action))}>
@@ -33,35 +29,19 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
     </Button>
   );
   const { status } = show;
-  const confirmation = (
-    <>
-      {button('cancel', t`Yes, cancel the show`)}
-      <Button onClick={() => setAsking(false)}>{t`Keep the show`}</Button>
-    </>
-  );
-  const actions = status !== 'cancelled' && may('edit') && (
+  const actions = status !== 'cancelled' && status !== 'ended' && may('edit') && (
     <>
       {status === 'draft' && button('publish', t`Publish`)}
       {status === 'stopped' && button('publish', t`Resume selling`)}
       {(status === 'on_sale' || status === 'scheduled') && button('stop', t`Stop selling`)}
-      {may('manage') && (
-        <Button look="danger" onClick={() => setAsking(true)}>
-          {status === 'draft' ? t`Discard the draft` : t`Cancel the show`}
-        </Button>
-      )}
     </>
   );
   return (
     <>
-      <Notice outcome tone={status === 'on_sale' ? 'good' : 'plain'} title={showStates()[status]} actions={actions}>
+      <Notice outcome isLine tone={status === 'on_sale' ? 'good' : 'plain'} title={showStates()[status]} actions={actions}>
         {status === 'scheduled' && show.saleOpensAt ? t`The sale opens on ${{ when: venueTime(show.saleOpensAt, show.timeZone) }}.` : show.cancellationFinished === false && t`Refunds are being issued.`}
       </Notice>
       {show.takenDown && <Notice tone="bad">{t`The operator has taken this show down. Only you can still open this page, and all buyers are refunded.`}</Notice>}
-      {isAsking && (
-        <Notice tone="bad" title={t`Cancel this show for good?`} actions={confirmation}>
-          {status !== 'draft' && t`Every ticket becomes void, and every buyer is refunded and notified. Whatever was already paid out to you is taken back, and buyers may have to wait for it. This cannot be undone.`}
-        </Notice>
-      )}
       {wasRefused && (
         <Notice tone="bad" title={t`The sale has not started`}>
           {unsaved.join(' ')}

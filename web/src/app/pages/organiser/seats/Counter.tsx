@@ -9,6 +9,7 @@ import { Select } from '@/components/Select';
 import { type Basket, Checkout } from '@/features/boxOffice/Checkout';
 import { useCode } from '@/features/boxOffice/useCode';
 import { hasPlaces, isSameName, type Show, type ShowCategory } from '@/features/shows/api';
+import { exchangeFor, withCount } from '@/features/shows/bestAvailable';
 import { type Hall, type Seat, ticketIdOf } from '@/features/shows/map/hall';
 import { nameWithKind } from '@/features/shows/map/kinds';
 import { Stepper } from '@/features/shows/Stepper';
@@ -27,6 +28,8 @@ interface Cart {
   places: { seat: Seat; category: string }[];
   together: boolean;
 }
+
+const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
 
 function basketOf({ categories }: Show, cart: Cart, hall: Hall | undefined, priceOf: (category: ShowCategory) => number): Basket {
   const basket: Basket = { items: [], count: 0, total: 0 };
@@ -54,8 +57,13 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
   const basket = basketOf(show, cart, seats.hall, priceOf);
   const room = order_tickets_max - basket.count;
   const add = (seat: Seat): void => {
-    if (room <= 0) announce(t`You can choose at most ${plural({ count: order_tickets_max }, { one: '# ticket', other: '# tickets' })}.`);
-    else setCart({ ...cart, places: [...cart.places, { seat, category: named(seats.hall?.categories[seat.category])?.name ?? '' }] });
+    const own = named(seats.hall?.categories[seat.category]);
+    const seated = show.categories.filter((each) => each.seats);
+    const quantityOf = ({ name }: ShowCategory): number => cart.quantities.get(name) ?? 0;
+    const { replaced, category = own } = exchangeFor(seated.filter((each) => quotaOf(each) === quotaOf(own)), seated, quantityOf);
+    const quantities = replaced ? new Map(cart.quantities).set(replaced.name, quantityOf(replaced) - 1) : cart.quantities;
+    if (room <= 0 && !replaced) announce(t`You can choose at most ${plural({ count: order_tickets_max }, { one: '# ticket', other: '# tickets' })}.`);
+    else setCart({ ...cart, quantities, places: [...cart.places, { seat, category: category?.name ?? '' }] });
   };
   const remove = ({ index }: Seat): void => setCart({ ...cart, places: cart.places.filter(({ seat }) => seat.index !== index) });
 
@@ -63,7 +71,11 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
     // The live counts leave out hidden categories, which are listed last.
     const left = seats.live?.categories[position] ?? category.available ?? 0;
     const accessible = seats.live?.accessible?.[position] ?? category.accessible ?? 0;
-    const quantity = cart.quantities.get(category.name) ?? 0;
+    const count = (cart.quantities.get(category.name) ?? 0) + cart.places.filter((place) => place.category === category.name).length;
+    const setCount = (wanted: number): void => {
+      const { quantity, seats: places } = withCount(cart.places, category.name, wanted);
+      setCart({ ...cart, places, quantities: new Map(cart.quantities).set(category.name, quantity) });
+    };
     const notes = [category.hidden && t`Hidden from buyers`, left === 0 ? t`Sold out` : plural({ count: left }, { one: '# left', other: '# left' })];
     return (
       <li key={category.name} className={css.line}>
@@ -71,13 +83,12 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
           <strong dir="auto">{priced(category)}</strong>
           <p className={css.small}>{notes.filter(Boolean).join(' · ')}</p>
         </div>
-        <Stepper category={category.name} value={quantity} most={Math.max(quantity, Math.min(left - accessible, quantity + room))} onChange={(value) => setCart({ ...cart, quantities: new Map(cart.quantities).set(category.name, value) })} />
+        <Stepper category={category.name} value={count} most={Math.max(count, Math.min(left - accessible, count + room))} onChange={setCount} />
       </li>
     );
   };
   const seatLine = (place: Cart['places'][number]): ReactNode => {
     const [seat, state] = [nameWithKind(place.seat), seats.stateOf(place.seat)];
-    const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
     const prices = show.categories.filter((each) => quotaOf(each) === quotaOf(named(place.category))).map((each): [string, string] => [each.name, priced(each)]);
     const reprice = (category: string): void => setCart({ ...cart, places: cart.places.map((each) => (each === place ? { ...each, category } : each)) });
     return (

@@ -1,0 +1,89 @@
+// An order's tickets, with their holders and a refund for each.
+import { t } from '@lingui/core/macro';
+import type { ReactNode } from 'react';
+import { Button } from '@/components/Button';
+import { DataTable } from '@/components/DataTable';
+import { isValid, type Item } from '@/features/sales/refundable';
+import { formatDateTime, isolated, money, serial } from '@/lib/format';
+import type { Sale, Schemas } from '@/lib/schema';
+import { seatText } from '@/lib/seat';
+import { useCurrency } from '@/lib/session';
+
+interface Props {
+  sale: Sale;
+  people: Schemas['OrderPeople'];
+  /** The tickets that the user can refund now. */
+  refundable: Item[];
+  onRefund: (ticket: Item) => void;
+}
+
+export function OrderTickets({
+  sale,
+  people: { order, holders },
+  refundable,
+  onRefund,
+}: Props): ReactNode {
+  const currency = useCurrency();
+  const placeOf = ({ ticketId }: Item) => order.tickets?.find(({ id }) => id === ticketId);
+  const nameOf = (item: Item): string =>
+    sale.showId ? seatText(placeOf(item) ?? {}) || t`General admission` : item.title;
+  const numberOf = ({ ticketId }: Item): string => t`No. ${{ serial: serial(ticketId) }}`;
+  const state = (item: Item): ReactNode => {
+    const holder = holders.find(({ ticketId }) => ticketId === item.ticketId);
+    const names = {
+      unpaid: t`Not paid`,
+      valid: holder?.admittedAt ? t`Checked in` : t`Valid`,
+      void: t`Ticket voided`,
+      relisted: t`Ticket returned`,
+      resold: t`Ticket resold`,
+    };
+    const notes = [
+      holder?.admittedAt && formatDateTime(new Date(holder.admittedAt)),
+      holder?.transferred &&
+        (holder.email ? t`Given to ${{ email: isolated(holder.email) }}` : t`Given away`),
+      item.voidReason,
+    ];
+    return (
+      <>
+        {names[item.toReseller && !isValid(item) ? 'relisted' : item.status]}
+        <small>
+          <bdi>{notes.filter(Boolean).join(' · ')}</bdi>
+        </small>
+      </>
+    );
+  };
+  return (
+    <DataTable
+      label={t`Tickets`}
+      rows={sale.items}
+      idOf={({ ticketId }) => ticketId}
+      columns={[
+        {
+          header: t`Ticket`,
+          cell: (item) => (
+            <>
+              <bdi>{nameOf(item)}</bdi>
+              <small>
+                <bdi>{[placeOf(item)?.category, numberOf(item)].filter(Boolean).join(' · ')}</bdi>
+              </small>
+            </>
+          ),
+        },
+        { header: t`Status`, cell: state },
+        { header: t`Price`, cell: ({ price }) => money(price, currency), isNumber: true },
+        refundable.length > 0 && {
+          header: t`Action`,
+          isNumber: true,
+          isUnlabelled: true,
+          cell: (item) =>
+            refundable.includes(item) && (
+              <Button
+                aria-label={`${t`Refund this ticket…`} ${nameOf(item)}, ${numberOf(item)}`}
+                onClick={() => onRefund(item)}
+              >{t`Refund this ticket…`}</Button>
+            ),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,51 @@
+// Where the organiser's area opens.
+import { t } from '@lingui/core/macro';
+import type { ReactNode } from 'react';
+import { ApprovalNotice } from '@/components/Approval';
+import { Loading, NextPage } from '@/components/Loading';
+import { Empty, Page, PageHead, Section } from '@/components/Page';
+import { Payouts } from '@/features/sales/Payouts';
+import { rowsIn } from '@/lib/office';
+import { Redirect } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
+import { SignedIn } from '../../SignedIn';
+import { CreateButtons } from '../MyShowsPage';
+import { QuickSearch } from '../orders/QuickSearch';
+import { Attention } from './Attention';
+import { fromToday, isToday, useDates } from './dates';
+import { DatesTable } from './DatesTable';
+import { Queues } from './Queues';
+import { RecentSales } from './RecentSales';
+import { Today } from './Today';
+
+export function OverviewPage(): ReactNode {
+  return <SignedIn>{useSeller().may('sales') ? <Overview /> : <Redirect to="/door" />}</SignedIn>;
+}
+
+function Overview(): ReactNode {
+  const list = useDates(fromToday());
+  const dates = rowsIn(list);
+  return (
+    <Page title={t`Overview`}>
+      <PageHead title={t`Overview`}>
+        <QuickSearch />
+      </PageHead>
+      <ApprovalNotice />
+      <Payouts whenActive={false} />
+      <Attention dates={dates} />
+      {!list.data && <Loading query={list} />}
+      {list.data && dates.length === 0 && (
+        <Empty title={t`No show is coming up`} action={<CreateButtons />} />
+      )}
+      {dates.length > 0 && <Today dates={dates.filter(isToday)} />}
+      <Queues />
+      <RecentSales />
+      {dates.length > 0 && (
+        <Section title={t`Coming dates`}>
+          <DatesTable dates={dates} hasTitles />
+          <NextPage list={list} />
+        </Section>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,73 @@
+// Reads what a door needs to know of a show: its tickets, and the names on their orders.
+import { t } from '@lingui/core/macro';
+import { type Answer, type Options, send } from '@/lib/api';
+import { isolated } from '@/lib/format';
+import type { DoorTicket, Schemas } from '@/lib/schema';
+
+export type DoorName = Schemas['DoorName'];
+
+export async function readAll<Row>(
+  first: string,
+  options: Options,
+  onPage?: () => void,
+): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (let path: string | null = first; path;) {
+    const page: Answer<Row[]> = await send<Row[]>('GET', path, options);
+    onPage?.();
+    rows.push(...page.data);
+    path = page.rest;
+  }
+  return rows;
+}
+
+export const readNames = (showId: string, options: Options): Promise<DoorName[]> =>
+  readAll(`/api/door/lists/${showId}/names`, options);
+
+export const byOrder = (names: DoorName[]): Map<string, DoorName> =>
+  new Map(names.map((each) => [each.orderId, each]));
+
+/** The buyer of a ticket that was given away is not the person at the door. */
+export function holderText({ transferred }: DoorTicket, order: DoorName | undefined): string {
+  if (!transferred) return order?.name ?? '';
+  return order?.name ? t`Gift from ${{ name: isolated(order.name) }}` : t`Gift`;
+}
+
+// The letters that have no accent to drop.
+const plain_letters: Record<string, string> = {
+  ß: 'ss',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ı: 'i',
+  æ: 'ae',
+  œ: 'oe',
+};
+
+const plain = (text: string): string =>
+  text
+    .toLowerCase()
+    .normalize('NFKD')
+    .replace(/[\p{M}'’]/gu, '')
+    .replace(/[ßøłđıæœ]/g, (letter) => plain_letters[letter] ?? letter);
+
+/** Müller is typed as Muller or Mueller, and the other way round. */
+const spellingsOf = (text: string): string[] => [
+  plain(text),
+  plain(text.normalize('NFKD').replaceAll('\u0308', 'e')),
+];
+
+/** Finds orders by their number, or by every word of a name in any order and spelling. */
+export function orderMatcher(query: string): (order: DoorName) => boolean {
+  const words = query
+    .split(/[\s,.-]+/)
+    .filter(Boolean)
+    .map(spellingsOf);
+  const digits = query.replace(/[\s#.-]/g, '');
+  return ({ name, orderNumber }) => {
+    const text = spellingsOf(name).join(' ');
+    const hasWords =
+      words.length > 0 && words.every((word) => word.some((spelling) => text.includes(spelling)));
+    return hasWords || orderNumber.replace('-', '') === digits;
+  };
+}
