@@ -86,7 +86,7 @@ usher_layer(usher_mailer FOLDERS actors/market/mail/printing
             LINK usher_actors dep_asio dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json
-                 dep_icu_formats)
+                 dep_icu_formats dep_oath)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
@@ -98,7 +98,7 @@ usher_layer(usher_service FOLDERS service service/cluster service/process
 usher_layer(usher_api_page FILES http/views/api_page*.cpp LINK usher_front dep_crypto dep_yaml)
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
-                 dep_cmark dep_zlib)
+                 dep_cmark dep_zlib dep_zxcvbn)
 usher_layer(usher_commands FOLDERS cli cli/cluster server
             LINK usher_http usher_actors usher_links usher_config usher_log dep_cli dep_httplib dep_cctz
                  usher_mailer)

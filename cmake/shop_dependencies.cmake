@@ -9,5 +9,7 @@ usher_dependency(dep_printing $<TARGET_NAME_IF_EXISTS:PkgConfig::printing>)
 usher_dependency(dep_cctz cctz)
 usher_dependency(dep_cmark cmark)
 usher_dependency(dep_icu_formats icui18n)
+usher_dependency(dep_oath oath)
+usher_dependency(dep_zxcvbn zxcvbn)
 usher_dependency(dep_zlib z)
 usher_dependency(dep_csv csv)  # libcsv has no pkg-config file

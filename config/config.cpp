@@ -423,6 +423,27 @@ std::vector<std::string> guards_left_off(const Config& config) {
     warnings.emplace_back(
         "tickets.transfer_needs_confirmation is off: a transfer goes to whoever registered the "
         "address");
+  const auto warn_unless = [&warnings](bool is_on, const char* warning) {
+    if (!is_on) warnings.emplace_back(warning);
+  };
+  const AccountSettings& accounts = config.accounts;
+  warn_unless(config.rate.count_by_proof,
+              "rate.count_by_proof is off: new accounts and aliases get around the limits, and "
+              "neighbours use up each other's");
+  warn_unless(
+      accounts.refuse_common_passwords,
+      "accounts.refuse_common_passwords is off: a password can be one that every attacker tries");
+  warn_unless(
+      accounts.invitation_needs_address,
+      "accounts.invitation_needs_address is off: whoever has an invitation's link can join");
+  warn_unless(accounts.recent_sign_in_ms != 0,
+              "accounts.recent_sign_in is off: a stolen cookie can add owners and open the payout "
+              "settings");
+  warn_unless(
+      accounts.unapproved_invitations_max != 0,
+      "accounts.unapproved_invitations_max is off: any account can send mail with its own text");
+  warn_unless(accounts.unapproved_bytes_max != 0,
+              "accounts.unapproved_bytes_max is off: any account can fill the disk with drafts");
   return warnings;
 }
 

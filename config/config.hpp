@@ -80,6 +80,11 @@ struct AccountSettings {
   std::size_t password_queue_max = 10'000;
   std::int64_t password_wait_ms_max = 15'000;
   bool sellers_need_approval = false;
+  bool refuse_common_passwords = false;
+  bool invitation_needs_address = false;
+  std::int64_t recent_sign_in_ms = 0;          // 0: any session will do
+  std::size_t unapproved_invitations_max = 0;  // a day; 0, also in the next: no such limit
+  std::size_t unapproved_bytes_max = 0;
 };
 
 struct TicketSettings {
@@ -259,6 +264,8 @@ struct RateSettings {  // 0: no such limit
   std::size_t requests_per_second_per_client = 0;
   std::size_t signins_per_minute_per_client = 600;
   std::size_t signups_per_minute_per_client = 600;
+  std::size_t links_per_minute_per_client = 600;
+  bool count_by_proof = false;
   std::size_t signin_failures_free = 5;
   std::int64_t signin_pause_ms_max = 15 * 60'000;
 };

@@ -189,6 +189,20 @@ std::vector<Setting> all_settings() {
       flag(SETTING(accounts, sellers_need_approval),
            "Only an organisation that the operator has approved can publish a show or list a "
            "ticket, and only under its approved name. Resales need no approval."),
+      flag(SETTING(accounts, refuse_common_passwords),
+           "Refuse a new password that is common or easy to guess, by the lists of zxcvbn."),
+      flag(SETTING(accounts, invitation_needs_address),
+           "Only the account with the invited address can accept an invitation. If the shop sends "
+           "mail, that address must be confirmed."),
+      duration(SETTING(accounts, recent_sign_in_ms), 0, 30 * day,
+               "How recently a member must have signed in to grant access or to open the payout "
+               "settings. 0: any session will do."),
+      count(SETTING(accounts, unapproved_invitations_max), 0, 1'000'000,
+            "Invitations that one caller may send a day for organisations that wait for approval, "
+            "on each node. Over the limit: 429. 0: unlimited."),
+      bytes(SETTING(accounts, unapproved_bytes_max), 0, 1'024 * gib,
+            "Bytes of shows, plans and pictures that one caller may store a day for organisations "
+            "that wait for approval, on each node. Over the limit: 429. 0: unlimited."),
 
       count(SETTING(tickets, title_length_max), 1, 10'000,
             "Maximum title length, in characters. Over the limit: 400."),
@@ -517,6 +531,13 @@ std::vector<Setting> all_settings() {
       count(SETTING(rate, signups_per_minute_per_client), 0, 1'000'000,
             "Sign-up rate limit per client address. Over the limit: 429 with Retry-After. 0: "
             "unlimited."),
+      count(SETTING(rate, links_per_minute_per_client), 0, 1'000'000,
+            "Rate limit per client address for requests of a mailed sign-in link. Over the limit: "
+            "429 with Retry-After. 0: unlimited."),
+      flag(SETTING(rate, count_by_proof),
+           "Visitors, guests and unconfirmed accounts share the allowances of their network, while "
+           "whoever has confirmed an address or paid is counted alone. See "
+           "docs/reference/allowances.md."),
       count(SETTING(rate, signin_failures_free), 0, 1'000'000,
             "Failed sign-ins allowed per account (four times as many per address) before backoff "
             "starts: 429 for 1s, doubling each time. An address that has signed in to the account "

@@ -188,9 +188,9 @@ paths:
           application/json:
             schema:
               type: object
-              required: [password]
               properties:
-                password: {type: string}
+                password: {type: string, description: An account without one needs a sign-in in the last 15 minutes.}
+                secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}
             example: {password: correct horse}
       responses:
         '204':
@@ -239,9 +239,10 @@ paths:
           application/json:
             schema:
               type: object
-              required: [currentPassword, password]
+              required: [password]
               properties:
-                currentPassword: {type: string}
+                currentPassword: {type: string, description: An account without one needs a sign-in in the last 15 minutes.}
+                secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}
                 password: {type: string}
             example: {currentPassword: correct horse, password: battery staple}
       responses:
@@ -253,6 +254,154 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/link:
+    post:
+      tags: [users]
+      operationId: requestSignInLink
+      summary: Mail a link that proves the address and signs in.
+      description: >-
+        The link works once, for an hour. A mailbox gets at most five in an hour.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [email], properties: {email: {type: string}}}
+            example: {email: ada@example.com}
+      responses:
+        '202':
+          description: The same answer for every address.
+          content:
+            application/json:
+              schema: {type: object, maxProperties: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/link/complete:
+    post:
+      tags: [users]
+      operationId: signInByLink
+      summary: Sign in with the token of a mailed link.
+      description: >-
+        It opens an account without a password if the address has none, and adds the orders that
+        guests have placed with the address. If the account's address was never proved and the request
+        has none of its sessions, the answer is 409 `account_has_password`. Then send `password`, or
+        `removePassword`, which also ends the account's sessions and all that they have granted.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}, password: {type: string}, removePassword: {type: boolean}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
+            example: {token: from-the-link}
+      responses:
+        '200':
+          description: Signed in.
+          content:
+            application/json:
+              schema: {allOf: [{$ref: '#/components/schemas/User'}, {$ref: '#/components/schemas/OpenedOrders'}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/me/guest-orders:
+    post:
+      tags: [users]
+      operationId: addGuestOrders
+      summary: Add the orders that guests have placed with the account's proved address.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The orders that were added. Repeat the request until there are none.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OpenedOrders'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/second-factor/secret:
+    post:
+      tags: [users]
+      operationId: newSecondFactorSecret
+      summary: Make a secret for an authenticator app. Nothing is stored yet.
+      description: >-
+        If the shop sends mail, the account's address must be proved.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The secret, and a token that works for an hour.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactorSecret'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/second-factor:
+    post:
+      tags: [users]
+      operationId: setSecondFactor
+      summary: Set up or replace the second factor, and end all other sessions.
+      description: >-
+        `code` comes from the new secret, and `secondFactor` from the one that it replaces.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [token, code], properties: {token: {type: string}, code: {type: string}, password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
+            example: {token: from-the-secret, code: '123456', password: correct horse}
+      responses:
+        '200':
+          description: The recovery codes, which are shown only here.
+          content:
+            application/json:
+              schema: {type: object, required: [recoveryCodes], properties: {recoveryCodes: {type: array, items: {type: string}}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [users]
+      operationId: removeSecondFactor
+      summary: Remove the second factor, and end all other sessions.
+      description: >-
+        Refused while one of the user's organisations requires it.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
+            example: {password: correct horse, secondFactor: '123456'}
+      responses:
+        '204':
+          description: Removed.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -317,6 +466,7 @@ paths:
               properties:
                 token: {type: string}
                 password: {type: string}
+                secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}
             example: {token: from-the-link, password: battery staple}
       responses:
         '200':
@@ -582,6 +732,34 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/accounts/{id}/second-factor:
+    delete:
+      tags: [operations]
+      operationId: removeSecondFactorAsOperator
+      summary: Remove the second factor of a user who has lost it.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            example: {reason: Showed an identity card at the box office}
+      responses:
+        '204':
+          description: Removed. The sessions have ended, and the user gets a mail.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1016,6 +1194,7 @@ paths:
         ended unpaid (429 `too_many_holds`).
       security: [{session: []}, {bearer: []}]
       parameters:
+        - {$ref: '#/components/parameters/VisitorToken'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
@@ -1082,6 +1261,7 @@ paths:
       description: A repeat keeps the position. A different request moves the caller to the end. The limits on unpaid orders apply as in createOrder.
       security: [{session: []}, {bearer: []}]
       parameters:
+        - {$ref: '#/components/parameters/VisitorToken'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
@@ -1839,7 +2019,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [email, password], properties: {email: {type: string}, password: {type: string}}}
+            schema: {type: object, required: [email], properties: {email: {type: string}, password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
             example: {email: new@example.com, password: correct horse}
       responses:
         '202':
@@ -1865,7 +2045,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [token, password], properties: {token: {type: string}, password: {type: string}}}
+            schema: {type: object, required: [token], properties: {token: {type: string}, password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
             example: {token: TOKEN, password: correct horse}
       responses:
         '200':
@@ -3175,8 +3355,8 @@ paths:
       operationId: inviteMember
       summary: Mail an invitation, which works once and for seven days.
       description: >-
-        It replaces an open invitation to the same address. Whoever has the link can accept it with
-        any account.
+        It replaces an open invitation to the same address. With `accounts.invitation_needs_address`,
+        only the account with that address can accept it.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -3327,6 +3507,59 @@ paths:
         '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/second-factor:
+    put:
+      tags: [organisations]
+      operationId: requireSecondFactor
+      summary: Choose whether members need a second factor.
+      description: >-
+        For an owner who has one. Members without one get 403 `second_factor_missing`.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [required], properties: {required: {type: boolean}}}
+            example: {required: true}
+      responses:
+        '204':
+          description: Done.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/log:
+    get:
+      tags: [organisations]
+      operationId: listOrganisationLog
+      summary: What members and API keys have done, newest first, for owners and managers.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/OrganisationLogEntry'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/invitations/look-up:
     post:
       tags: [organisations]
@@ -3416,6 +3649,36 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/organisations/{id}/owner:
+    post:
+      tags: [organisations]
+      operationId: giveBackOrganisation
+      summary: Give an organisation back to the account with this address.
+      description: >-
+        That account replaces all owners. Every API key, invitation and staff link ends.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [email, reason], properties: {email: {type: string}, reason: {type: string}}}
+            example: {email: ada@example.com, reason: The account of the owner was stolen}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OperatorOrganisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -6286,6 +6549,11 @@ components:
       in: header
       description: The last `token`, for clients without cookies. It restores the place after a node fails.
       schema: {type: string}
+    VisitorToken:
+      name: Usher-Visitor-Token
+      in: header
+      description: The token of the visitor whose turn in the waiting room the signed-in caller uses.
+      schema: {type: string}
     AfterVersion:
       name: after
       in: query
@@ -6388,7 +6656,7 @@ components:
             state:
               value: {errors: [{message: Ticket is already reserved, code: ticket_reserved}]}
     Forbidden:
-      description: "`role_forbids`, `organisation_blocked`, `seller_not_approved`, or a write from a page of another origin."
+      description: "`role_forbids`, `organisation_blocked`, `seller_not_approved`, `recent_sign_in_required`, `second_factor_required`, `second_factor_missing`, `address_unconfirmed`, or a write from a page of another origin."
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
@@ -6771,13 +7039,21 @@ components:
         - `invalid_event`: The body is not a valid Stripe event.
         - `account_blocked`: The operator has blocked the account.
         - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
-        - `address_unconfirmed`: A transferred ticket needs its recipient's address to be confirmed.
+        - `address_unconfirmed`: The caller has to confirm an address first.
         - `mail_not_resendable`: The mail was sent, is not needed, or has a link or offer that has expired.
         - `invalid_link`: The token of a mailed link is damaged, expired or used.
         - `mail_disabled`: The shop sends no mail.
         - `nothing_to_print`: The caller has no valid ticket there.
         - `reason_required`: The action needs a reason.
         - `waiting_room`: The show's waiting room has not admitted the caller.
+        - `common_password`: The new password is common or easy to guess.
+        - `account_has_password`: The link's address has an account whose password must be entered or removed.
+        - `recent_sign_in_required`: Sign in again, and repeat the request.
+        - `second_factor_required`: Repeat the request with a code in `secondFactor`.
+        - `invalid_second_factor`: The code is wrong or was already used.
+        - `second_factor_missing`: The organisation requires a second factor of its members.
+        - `invitation_for_another`: The invitation is for another address.
+        - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
         - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
         - `role_forbids`: The member's or the API key's role does not allow this.
         - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
@@ -6833,6 +7109,24 @@ components:
       properties:
         email: {type: string}
         password: {type: string}
+        secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}
+    SecondFactorCode:
+      type: string
+      description: >-
+        A code from the authenticator app, or a recovery code. Each works once. An account with a
+        second factor gets 403 `second_factor_required` without it.
+    SecondFactorSecret:
+      type: object
+      required: [secret, token, uri]
+      properties:
+        secret: {type: string, description: In Base32.}
+        token: {type: string}
+        uri: {type: string, description: 'An `otpauth://` URI for a QR code.'}
+    OpenedOrders:
+      type: object
+      required: [orderIds]
+      properties:
+        orderIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
     User:
       type: object
       required: [email, id]
@@ -6847,6 +7141,9 @@ components:
         email: {type: string, description: Absent once the account is closed.}
         language: {type: string, description: Of its mail. Absent if the user has never stated one.}
         confirmed: {type: boolean}
+        proved: {type: boolean, description: Present if a user of the account has opened a link that was mailed to it.}
+        passwordless: {type: boolean, description: Present if it has no password.}
+        secondFactor: {type: object, required: [recoveryCodes], properties: {recoveryCodes: {type: integer, description: How many are unused.}}}
         blocked: {type: boolean}
         closed: {type: boolean}
         createdAt: {type: string, format: date-time}
@@ -6881,7 +7178,7 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity, remove_second_factor, give_back_organisation]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -6905,7 +7202,8 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
-            seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated and resale_restated.
+            seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated,
+            second_factor_set, second_factor_removed, organisation_notice, tickets_redirected and sign_in_link.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -6927,6 +7225,7 @@ components:
         position: {type: integer, description: From 1. Absent before the sale opens.}
         estimatedWaitMs: {type: integer}
         opensInMs: {type: integer}
+        standby: {type: boolean, description: "Present while others of the caller's network or mailbox have its share of the line."}
         expiresAt: {type: string, format: date-time, description: When the admission ends.}
         token: {type: string, description: Also set as a cookie.}
         pollInMs: {type: integer}
@@ -7031,6 +7330,7 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber', description: Present for a show.}
+        awaitsProof: {type: boolean, description: Present while a free order waits for its mailed link to be opened.}
         total: {type: number, description: Present with `tickets`.}
         tickets:
           type: array
@@ -7510,6 +7810,7 @@ components:
         index: {type: integer, description: 'Its number in the plan and in the form. Present if that is not its position in this list.'}
         capacity: {type: integer}
         sharesWith: {type: string}
+        planLabel: {type: string, description: What the public seating plan calls its seats. Present if their category is hidden.}
         seats: {type: integer, description: 'Absent for general admission.'}
         available: {type: integer, description: 'Free places of its quota.'}
         accessible: {type: integer, description: 'The wheelchair and companion places among them, which have to be chosen. Absent if there are none.'}
@@ -7689,7 +7990,21 @@ components:
         name: {type: string, description: Empty until a user names their own organisation.}
         personal: {type: boolean, description: "It is a user's own, and has that user's ID."}
         approved: {type: boolean}
+        requiresSecondFactor: {type: boolean, description: Present if its members need one.}
         blocked: {type: boolean}
+    OrganisationLogEntry:
+      type: object
+      required: [id, at, action]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        at: {type: string, format: date-time}
+        action: {type: string, description: 'Such as `invite`, `refund` or `cancel_show`. New actions may come.'}
+        userId: {type: string, description: The member who did it. Absent for an API key and for the operator.}
+        email: {type: string}
+        keyId: {type: string, description: The API key that did it.}
+        target: {type: string, description: The ID of what was created or changed.}
+        targetEmail: {type: string, description: Present if that is a user.}
+        role: {$ref: '#/components/schemas/Role'}
     Organisation:
       allOf:
         - {$ref: '#/components/schemas/OrganisationFacts'}
@@ -7700,7 +8015,7 @@ components:
         - type: object
           required: [members, invitations, keys]
           properties:
-            members: {type: array, items: {type: object, required: [userId, role, email], properties: {userId: {type: string}, role: {$ref: '#/components/schemas/Role'}, email: {type: string}}}}
+            members: {type: array, items: {type: object, required: [userId, role, email], properties: {userId: {type: string}, role: {$ref: '#/components/schemas/Role'}, email: {type: string}, secondFactor: {type: boolean}}}}
             invitations: {type: array, items: {$ref: '#/components/schemas/Invitation'}}
             keys: {type: array, items: {$ref: '#/components/schemas/ApiKey'}}
     OperatorOrganisation:
@@ -7739,9 +8054,9 @@ components:
         row: {type: string}
         seat: {type: string}
         category: {type: string}
-        price: {type: number}
-        totalPrice: {type: number, description: With fee and tax.}
-        hidden: {type: boolean, description: Present if its category is hidden.}
+        price: {type: [number, 'null'], description: 'Null if the seat is hidden, except for members.'}
+        totalPrice: {type: [number, 'null'], description: With fee and tax.}
+        hidden: {type: boolean, description: Present if its category is hidden. Only members get that category's name.}
         nextToPrevious: {type: boolean}
         available: {type: boolean}
         kind: {$ref: '#/components/schemas/SeatKind', description: 'Absent for an ordinary seat.'}

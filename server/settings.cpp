@@ -61,7 +61,9 @@ MarketOptions runtime_options(const Config& config) {
                    .transfer_needs_confirmation =
                        config.tickets.transfer_needs_confirmation && config.mail.is_on(),
                    .sellers_need_approval = config.accounts.sellers_need_approval,
-                   .guest_places_max = config.orders.guest_places_max};
+                   .guest_places_max = config.orders.guest_places_max,
+                   .counts_by_proof = config.rate.count_by_proof,
+                   .can_prove = config.mail.is_on()};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
@@ -250,6 +252,17 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.sign_in_pauses.address_failures_free = addresses_share * config.rate.signin_failures_free;
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;
   options.sign_ups = per_minute(config.rate.signups_per_minute_per_client);
+  options.links = per_minute(config.rate.links_per_minute_per_client);
+  const auto per_day = [](std::size_t count) {
+    constexpr double seconds_per_day = 86'400;
+    return http::RateLimit{static_cast<double>(count) / seconds_per_day,
+                           static_cast<double>(count)};
+  };
+  options.unapproved_invitations = per_day(config.accounts.unapproved_invitations_max);
+  options.unapproved_bytes = per_day(config.accounts.unapproved_bytes_max);
+  options.validation.refuses_common_passwords = config.accounts.refuse_common_passwords;
+  options.invitation_needs_address = config.accounts.invitation_needs_address;
+  options.recent_sign_in_ms = config.accounts.recent_sign_in_ms;
   options.sellers_need_approval = config.accounts.sellers_need_approval;
   options.payment_methods = payment_methods(config.payments.methods);
   options.refuses_unconfirmed_recipients =

@@ -7,6 +7,10 @@
 namespace usher::http {
 
 std::optional<int> RateLimiter::refuse(std::string_view client, std::int64_t now_ms) {
+  return refuse(client, now_ms, 1);
+}
+
+std::optional<int> RateLimiter::refuse(std::string_view client, std::int64_t now_ms, double cost) {
   if (limit_.per_second <= 0) return std::nullopt;
   const std::lock_guard lock{mutex_};
   Bucket& bucket = bucket_of(client, now_ms);
@@ -16,11 +20,11 @@ std::optional<int> RateLimiter::refuse(std::string_view client, std::int64_t now
       static_cast<double>(std::max(std::int64_t{0}, now_ms - bucket.filled_at_ms));
   bucket.tokens = std::min(burst, bucket.tokens + passed_ms * limit_.per_second / 1000);
   bucket.filled_at_ms = now_ms;
-  if (bucket.tokens >= 1) {
-    bucket.tokens -= 1;
+  if (bucket.tokens >= cost) {
+    bucket.tokens -= cost;
     return std::nullopt;
   }
-  const double wait_s = std::ceil((1 - bucket.tokens) / limit_.per_second);
+  const double wait_s = std::ceil((cost - bucket.tokens) / limit_.per_second);
   return static_cast<int>(std::clamp(wait_s, 1.0, 3600.0));
 }
 
@@ -44,6 +48,11 @@ RateLimiter::Bucket& RateLimiter::bucket_of(std::string_view client, std::int64_
   buckets_.push_front({key, std::max(1.0, limit_.burst), now_ms});
   by_client_.emplace(std::move(key), buckets_.begin());
   return buckets_.front();
+}
+
+bool RateLimiter::remembers(std::string_view client) const {
+  const std::lock_guard lock{mutex_};
+  return by_client_.contains(client_key(client));
 }
 
 std::size_t RateLimiter::clients() const {

@@ -25,9 +25,13 @@ class RateLimiter {
 
   // nullopt: admitted. Otherwise the whole seconds after which it is worth trying again.
   [[nodiscard]] std::optional<int> refuse(std::string_view client, std::int64_t now_ms);
+  // The same for a request that uses `cost` of the allowance.
+  [[nodiscard]] std::optional<int> refuse(std::string_view client, std::int64_t now_ms,
+                                          double cost);
   // Takes back one admitted request, so that only failures count.
   void give_back(std::string_view client);
 
+  [[nodiscard]] bool remembers(std::string_view client) const;
   [[nodiscard]] std::size_t clients() const;
 
  private:

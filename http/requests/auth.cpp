@@ -50,6 +50,7 @@ bool is_absent_or_time(const JsonValue& object, const char* name) {
 
 // Tokens from before there were session versions, and of accounts that never signed out, have none.
 constexpr const char* session_version_claim = "sv";
+constexpr const char* confirmed_claim = "confirmed";                   // true or absent
 constexpr std::uint64_t session_version_max = std::uint64_t{1} << 53;  // exact in every JSON
 
 std::optional<std::uint64_t> session_version(const JsonValue& payload) {
@@ -101,6 +102,7 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
                 time_member(payload, "exp"),
                 time_member(payload, "nbf")};
   claims.session.version = *version;
+  claims.session.is_confirmed = payload.contains(confirmed_claim);
   return claims;
 }
 
@@ -179,6 +181,7 @@ std::string issue_token(const AuthOptions& options, const Session& session, Time
     json.field("id", session.user.text).field("email", session.email.value_or(""));
     json.field("iat", issued_s);
     if (session.version > 0) json.field(session_version_claim, session.version);
+    if (session.is_confirmed) json.field(confirmed_claim, true);
     if (options.token_ttl_ms > 0) json.field("exp", issued_s + options.token_ttl_ms / 1000);
     json.end_object();
   });

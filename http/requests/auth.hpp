@@ -43,6 +43,7 @@ struct Session {
   std::optional<std::int64_t> issued_s;  // iat, Unix seconds; likewise
   std::optional<TimeMs> ends_at = {};    // when its token does; absent: never
   std::uint64_t version = 0;             // of its account's sessions when the token was issued
+  bool is_confirmed = false;             // its address was, when the token was issued
   // The same person by the same token: when that ends follows from the settings.
   bool operator==(const Session& other) const {
     return user == other.user && email == other.email && issued_s == other.issued_s &&

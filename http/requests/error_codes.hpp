@@ -81,7 +81,15 @@ inline constexpr ErrorCode mail_disabled{"mail_disabled"};
 inline constexpr ErrorCode nothing_to_print{"nothing_to_print"};
 inline constexpr ErrorCode reason_required{"reason_required"};
 inline constexpr ErrorCode waiting_room{"waiting_room"};
+inline constexpr ErrorCode common_password{"common_password"};
+inline constexpr ErrorCode account_has_password{"account_has_password"};
+inline constexpr ErrorCode recent_sign_in_required{"recent_sign_in_required"};
+inline constexpr ErrorCode second_factor_required{"second_factor_required"};
+inline constexpr ErrorCode invalid_second_factor{"invalid_second_factor"};
+inline constexpr ErrorCode second_factor_missing{"second_factor_missing"};
 // Organisations.
+inline constexpr ErrorCode invitation_for_another{"invitation_for_another"};
+inline constexpr ErrorCode allowance_used_up{"allowance_used_up"};
 inline constexpr ErrorCode invalid_organisation{"invalid_organisation"};
 inline constexpr ErrorCode role_forbids{"role_forbids"};
 inline constexpr ErrorCode organisation_blocked{"organisation_blocked"};

@@ -54,8 +54,12 @@ struct RouteOptions {
   RateLimit requests;                                  // of any kind, per client
   RateLimit sign_ins{.per_second = 10, .burst = 100};  // per client
   RateLimit sign_ups{.per_second = 10, .burst = 100};  // per client
+  RateLimit links{.per_second = 10, .burst = 600};     // per client
+  RateLimit unapproved_invitations, unapproved_bytes;
   SignInPauses sign_in_pauses;
-  std::size_t rate_limit_clients_max = 65'536;  // remembered, for each of the three
+  std::size_t rate_limit_clients_max = 65'536;  // remembered, for each allowance
+  DurationMs recent_sign_in_ms = 0;             // 0: any session will do
+  bool invitation_needs_address = false;
 
   // Prices are read and shown in one.
   [[nodiscard]] const Currency& currency() const { return validation.currency; }

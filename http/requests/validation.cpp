@@ -7,6 +7,7 @@
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
+#include "http/requests/common_passwords.hpp"
 #include "http/requests/error_codes.hpp"
 
 namespace usher::http {
@@ -159,15 +160,17 @@ std::optional<Money> checked_price(const JsonValue& body, const ValidationLimits
 
 }  // namespace
 
+// An address with invisible characters would look like another, one with a broken label reaches
+// nobody, and Punycode can make a name too long to store.
+bool can_name_account(const std::string& email) {
+  return !has_invisible(email) && !has_broken_label(domain_of(email)) &&
+         account_name(email).text.size() <= account_name_bytes_max;
+}
+
 Validated<Credentials> validate_sign_up(const JsonValue& body, const ValidationLimits& limits) {
   Complaints complaints;
   auto email = checked_email(body, complaints);
-  // Whoever has such an address can sign in. But a new one would look like another's.
-  // One at a domain that cannot be reaches nobody.
-  // Nor can an account be kept whose name has grown beyond all bounds by Punycode.
-  if (complaints.empty() && (has_invisible(email) || has_broken_label(domain_of(email)) ||
-                             account_name(email).text.size() > account_name_bytes_max))
-    complaints.push_back(bad_email());
+  if (complaints.empty() && !can_name_account(email)) complaints.push_back(bad_email());
   auto password = trimmed_password(body);
   const auto length = cannot_fit(password, limits.password_length_max)
                           ? password.size()
@@ -178,6 +181,11 @@ Validated<Credentials> validate_sign_up(const JsonValue& body, const ValidationL
                      phrase("Password must be between {0} and {1} characters",
                             limits.password_length_min, limits.password_length_max),
                      "password"));
+  else if (limits.refuses_common_passwords && is_common_password(password, email))
+    complaints.push_back(complaint_of(
+        code::common_password,
+        phrase("This password is too common or too easy to guess. Try a few unrelated words"),
+        "password"));
   return credentials(std::move(email), std::move(password), std::move(complaints));
 }
 

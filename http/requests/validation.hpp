@@ -26,6 +26,7 @@ struct ValidationLimits {
   std::int64_t price_minor_step = 1;  // a price is a multiple of it
   std::size_t card_token_bytes_max = 512;
   bool explains_price_notation = false;  // false: "19,99" gets the course's message
+  bool refuses_common_passwords = false;
 };
 
 template <class T>
@@ -42,6 +43,8 @@ struct Credentials {
 };
 [[nodiscard]] Validated<Credentials> validate_sign_up(const JsonValue& body,
                                                       const ValidationLimits& limits);
+// Whether a new account may have this address, which is_email() has accepted.
+[[nodiscard]] bool can_name_account(const std::string& email);
 [[nodiscard]] Validated<Credentials> validate_sign_in(const JsonValue& body);
 
 struct Offer {

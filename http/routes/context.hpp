@@ -17,6 +17,7 @@
 #include "http/front/path_methods.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/front/router.hpp"
+#include "http/requests/allowances.hpp"
 #include "http/requests/auth.hpp"
 #include "http/requests/options.hpp"
 #include "http/requests/session_versions.hpp"
@@ -33,20 +34,6 @@ struct PaymentCounters {
   std::atomic<std::uint64_t> webhooks_rejected{0};
 };
 
-// Per user, for syncs and payout accounts. Their gateway calls share queues with everyone else's.
-inline constexpr RateLimit gateway_requests_per_user{.per_second = 1, .burst = 20};
-
-// Unknown codes, on each node. Many buyers may share a network address.
-inline constexpr RateLimit code_guesses_per_user{.per_second = 1.0 / 30, .burst = 10};
-inline constexpr RateLimit code_guesses_per_client{.per_second = 1.0 / 10, .burst = 30};
-// E-mail addresses that one seller's box office enters, on each node. Each is sent a mail.
-inline constexpr RateLimit guest_addresses_per_seller{.per_second = 1.0 / 10, .burst = 300};
-
-// Gifts, corrected addresses and repeated confirmations that one buyer asks for, on each node.
-inline constexpr RateLimit mails_per_buyer{.per_second = 1.0 / 60, .burst = 30};
-// On each node. Every picture stays in the journal.
-inline constexpr RateLimit pictures_per_seller{.per_second = 1.0 / 30, .burst = 40};
-
 struct Context {
   Context(Market& the_market, RouteOptions the_options, RouteServices the_services);
 
@@ -57,19 +44,9 @@ struct Context {
   RouteMetrics* otherwise_metrics = nullptr;
   RouteMetrics* page_metrics = nullptr;
   RouteMetrics* refused_metrics = nullptr;  // counted by whoever sees what the front refuses
-  RateLimiter requests;
-  RateLimiter sign_ins;
-  RateLimiter sign_ups;
+  Allowances allowances{options};
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
-  const std::shared_ptr<SessionVersions> session_versions;        // so do event streams
-  RateLimiter downloads{{.per_second = 1, .burst = 30}, 65'536};  // PDFs and exports, per user
-  RateLimiter gateway_requests{gateway_requests_per_user, options.rate_limit_clients_max};
-  RateLimiter users_guesses{code_guesses_per_user, options.rate_limit_clients_max};
-  RateLimiter clients_guesses{code_guesses_per_client, options.rate_limit_clients_max};
-  RateLimiter guest_addresses{guest_addresses_per_seller, options.rate_limit_clients_max};
-  RateLimiter buyers_mails{mails_per_buyer, options.rate_limit_clients_max};
-  RateLimiter pictures{pictures_per_seller, options.rate_limit_clients_max};
-  RateLimiter guest_orders{options.sign_ups, options.rate_limit_clients_max};
+  const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
   PaymentCounters payment_counters;
   Router uploads;  // the paths of Routes::upload(), without handlers
 
@@ -151,6 +128,8 @@ class Routes {
 // One per file.
 void add_user_routes(Routes& routes);
 void add_password_routes(Routes& routes);
+void add_link_routes(Routes& routes);
+void add_second_factor_routes(Routes& routes);
 void add_own_account_routes(Routes& routes);
 void add_moderation_routes(Routes& routes);
 void add_organisation_routes(Routes& routes);

@@ -31,7 +31,8 @@ UserId downloading_user(const Principal& caller) {
 }  // namespace
 
 RouteTask<> refuse_download(Context& context, const Principal& caller) {
-  const auto wait_s = context.downloads.refuse(downloading_user(caller).text, context.steady_now());
+  const auto wait_s = context.allowances[Allowance::downloads].refuse(downloading_user(caller).text,
+                                                                      context.steady_now());
   if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }

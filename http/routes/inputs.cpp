@@ -11,9 +11,9 @@ std::optional<Response> unless_operator(Context& context, const Request& request
   return not_authorized();
 }
 
-template <RateLimiter Context::*Limiter>
+template <Allowance Used>
 std::optional<Response> past_limit(Context& context, const Request& request) {
-  const auto wait_s = (context.*Limiter).refuse(request.client, context.market.now());
+  const auto wait_s = context.allowances[Used].refuse(request.client, context.market.now());
   if (!wait_s) return std::nullopt;
   return too_many_requests(*wait_s);
 }
@@ -22,8 +22,9 @@ std::optional<Response> past_limit(Context& context, const Request& request) {
 }  // namespace guards
 
 const Guard operator_only{guards::unless_operator};
-const Guard sign_in_limit{guards::past_limit<&Context::sign_ins>};
-const Guard sign_up_limit{guards::past_limit<&Context::sign_ups>};
+const Guard sign_in_limit{guards::past_limit<Allowance::sign_ins>};
+const Guard sign_up_limit{guards::past_limit<Allowance::sign_ups>};
+const Guard link_limit{guards::past_limit<Allowance::links>};
 
 ParsedBody json_body(const Context& context, const Request& request) {
   return read_json(request, context.options.body);

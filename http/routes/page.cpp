@@ -16,6 +16,7 @@
 #include "http/routes/page_head.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_head.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/identity/shop_view.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/page_parts.hpp"
@@ -64,7 +65,7 @@ Reply page_with_state(Context& context, const Request& request, const std::strin
   response.header("Cache-Control", "private, no-store");  // it names who is signed in
   // What is for sale is asked for here as by any other request. Without it the page is whole, and
   // asks by itself.
-  if (context.requests.refuse(request.client, context.market.now())) co_return response;
+  if (refuse_request(context, request)) co_return response;
   const auto at = response.body.find(placeholder);
   const auto show = co_await show_of_page(context, request);
   const PageShow* page_show = show ? &*show : nullptr;
@@ -131,6 +132,7 @@ const std::vector<std::string>& page_paths() {
       "/office/orders",
       "/office/orders/:id",
       "/door/guests",
+      "/auth/link",
   };
   return paths;
 }

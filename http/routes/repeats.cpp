@@ -79,6 +79,7 @@ std::string body_hash(const Context& context, const Request& request) {
       nlohmann::json canonical = canonical_form(*body);
       canonical.erase("password");
       canonical.erase("currentPassword");
+      canonical.erase("secondFactor");
       return keyed_hash(context, canonical.dump());
     }
   return is_about_account ? std::string{} : keyed_hash(context, request.body);

@@ -16,10 +16,12 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/organisations/oversight.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 
 namespace usher::http {
 namespace {
@@ -81,8 +83,7 @@ Reply run_as_named_user(Context& context, const RouteEntry& entry, const Request
 }
 
 Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& request) {
-  if (const auto wait_s = context.requests.refuse(request.client, context.market.now()))
-    co_return too_many_requests(*wait_s);
+  if (const auto wait_s = refuse_request(context, request)) co_return too_many_requests(*wait_s);
   if (writes_a_part(request))
     co_return error_response(400, phrase("Content-Range is not supported: send the complete body"));
   if (is_foreign(context.options.origins, request))
@@ -142,9 +143,6 @@ Context::Context(Market& the_market, RouteOptions the_options, RouteServices the
       options(std::move(the_options)),
       services(with_registry(std::move(the_services))),
       metrics(services.registry),
-      requests(options.requests, options.rate_limit_clients_max),
-      sign_ins(options.sign_ins, options.rate_limit_clients_max),
-      sign_ups(options.sign_ups, options.rate_limit_clients_max),
       sign_in_guard(std::make_shared<SignInGuard>(options.sign_in_pauses, services.tell_of_guess,
                                                   std::string{without_bom(options.auth.key)})),
       session_versions(std::make_shared<SessionVersions>(options.auth.sign_out_delay_ms_max)) {
@@ -159,8 +157,10 @@ Routes& Routes::on(std::string_view method, std::string_view pattern, Route rout
   if (method == "GET") *read = route;
   router_.on(method, pattern,
              [context = context_, metrics,
-              entry = RouteEntry{std::move(route), conditions, std::move(repeats), read}](
-                 const Request& request) { return served(*context, *metrics, entry, request); });
+              entry = RouteEntry{with_oversight(method, pattern, std::move(route)), conditions,
+                                 std::move(repeats), read}](const Request& request) {
+               return served(*context, *metrics, entry, request);
+             });
   if (context_->options.origins.further.empty()) return *this;
   if (const auto methods = methods_.add(method, pattern))
     router_.on("OPTIONS", pattern, [context = context_, methods](const Request& request) {
@@ -178,6 +178,8 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   Routes routes{router, context};
   add_user_routes(routes);
   add_password_routes(routes);
+  add_link_routes(routes);
+  add_second_factor_routes(routes);
   add_own_account_routes(routes);
   add_moderation_routes(routes);
   add_organisation_routes(routes);

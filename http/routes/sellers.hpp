@@ -9,8 +9,9 @@ namespace usher::http {
 
 inline constexpr std::string_view organisation_header = "Usher-Organisation";
 
-// The organisation of the API key or of the header, or else the signed-in user. 401, 403 or 503
-// unless the caller may do this for that seller.
+// The organisation of the header or of the API key, or else the signed-in user.
+[[nodiscard]] UserId named_seller(const Request& request, const Principal& caller);
+// The same, and 401, 403 or 503 unless the caller may do this for that seller.
 RouteTask<UserId> seller_for(Context& context, const Request& request, Action action);
 
 }  // namespace usher::http

@@ -124,13 +124,16 @@ RouteTask<RequestedOrder<T>> read_requested(Context& context, const Request& req
   co_return RequestedOrder<T>{std::move(session.user), id, std::move(found)};
 }
 
+std::optional<UserId> visitor_with(const Context& context, std::string_view token) {
+  const auto visitor = read_signed_id(context.options.auth.key, TokenKind::visitor, token);
+  if (!visitor || context.market.now() >= visitor->epoch + visitor_token_ms) return std::nullopt;
+  return UserId{std::string{visitor_prefix} + visitor->id.hex()};
+}
+
 RouteTask<Session> visitor_session(Context& context, const Request& request) {
-  const auto visitor =
-      read_signed_id(context.options.auth.key, TokenKind::visitor, bearer_token(request).value());
-  if (!visitor || context.market.now() >= visitor->epoch + visitor_token_ms)
-    co_return tl::unexpected{not_authorized()};
-  const UserId user{std::string{visitor_prefix} + visitor->id.hex()};
-  co_return Session{user, std::nullopt, std::nullopt};
+  const auto user = visitor_with(context, bearer_token(request).value());
+  if (!user) co_return tl::unexpected{not_authorized()};
+  co_return Session{*user, std::nullopt, std::nullopt};
 }
 
 RouteTask<Principal> guest_caller(Context& context, const Request& request) {
@@ -185,6 +188,11 @@ RouteTask<RequestedOrder<OrderWithTickets>> requested_tickets(Context& context,
 RouteTask<Session> user_or_visitor(Context& context, const Request& request) {
   return bears(request, TokenKind::visitor) ? visitor_session(context, request)
                                             : signed_in(context, request);
+}
+
+std::optional<UserId> queued_visitor(const Context& context, const Request& request) {
+  const auto token = request.headers.find("Usher-Visitor-Token");
+  return token ? visitor_with(context, *token) : std::nullopt;
 }
 
 RouteTask<Principal> any_caller(Context& context, const Request& request) {

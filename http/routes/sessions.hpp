@@ -33,6 +33,8 @@ RouteTask<RequestedOrder<OrderWithTickets>> requested_tickets(Context& context,
                                                               const Request& request);
 // Like signed_in(), or a visitor's token.
 RouteTask<Session> user_or_visitor(Context& context, const Request& request);
+// The visitor in the header Usher-Visitor-Token, whose turn a buyer keeps after signing in.
+[[nodiscard]] std::optional<UserId> queued_visitor(const Context& context, const Request& request);
 inline constexpr DurationMs visitor_token_ms = DurationMs{2} * 86'400'000;
 
 // Whether the shop has signed the request's session or API key, which may have been revoked, or it

@@ -8,6 +8,7 @@ JsonWriter& begin_organisation(JsonWriter& json, const Organisation::State& orga
   json.begin_object().field("id", organisation.seller.text).field("name", organisation.name);
   json.field("personal", organisation.is_personal);
   json.field("approved", organisation.standing.is_approved);
+  if (organisation.needs_second_factor) json.field("requiresSecondFactor", true);
   return json.field("blocked", organisation.is_blocked());
 }
 

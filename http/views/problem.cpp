@@ -227,6 +227,21 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
     case Rejection::address_not_changeable:
       return ShopAnswer{409, code::address_not_changeable,
                         phrase("The address of this account cannot be changed. Contact the shop")};
+    case Rejection::wrong_second_factor:
+      return ShopAnswer{400, code::invalid_second_factor,
+                        phrase("The code is wrong, or was already used. Wait for the next one")};
+    case Rejection::second_factor_paused:
+      return ShopAnswer{
+          429, code::too_many_requests,
+          phrase("Too many wrong codes were entered. Try again later, or enter a recovery code")};
+    case Rejection::second_factor_missing:
+      return ShopAnswer{
+          403, code::second_factor_missing,
+          phrase("This organisation requires a second factor. Set one up in your account")};
+    case Rejection::invitation_for_another:
+      return ShopAnswer{
+          403, code::invitation_for_another,
+          phrase("This invitation is for another e-mail address. Sign in with that address")};
   }
   return std::nullopt;
 }
@@ -234,6 +249,7 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
 // Empty if no field of the request is at fault.
 const char* field_at_fault(Rejection rejection, std::string_view message_id) {
   if (rejection >= Rejection::unknown_code && rejection <= Rejection::code_exists) return "code";
+  if (rejection == Rejection::wrong_second_factor) return "secondFactor";
   if (rejection != Rejection::invalid_show) return "";
   if (message_id == time_faults::end().id()) return "endsAt";
   if (message_id == time_faults::doors().id()) return "doorsAt";

@@ -71,9 +71,9 @@ struct Theatre {
 TEST_CASE_FIXTURE(Theatre, "only admitted visitors order or join the waiting list") {
   const ShowId show = publish(/*shoppers_max=*/1);
   CHECK(rejection_of(order(bob, show)) == Rejection::waiting_room);
-  CHECK(rejection_of(run(join_waiting_list(as(bob), show, "", 1, ""))) == Rejection::waiting_room);
+  CHECK(rejection_of(run(join_waiting_list(as(bob), {show, ""}))) == Rejection::waiting_room);
   const auto visit = [&](WaitingRoom::Action action) {
-    return run(market.rooms.visit(as(bob), show, action, "")).value().room->place;
+    return run(market.rooms.visit(as(bob), show, action, "", {})).value().room->place;
   };
   REQUIRE(eventually([&] { return visit(WaitingRoom::Action::join).may_order(); }));
   const OrderId placed = order(bob, show, OnceKey{}).value().id;

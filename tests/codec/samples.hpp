@@ -158,7 +158,10 @@ inline Samples<Account> samples(const Account*) {
       {"account_details_erased", Account::DetailsErased{sample_time}},
       {"account_closing_finished", Account::ClosingFinished{sample_time}},
       {"account_language_set", Account::LanguageSet{"de"}},
-      {"account_alias_added", Account::AliasAdded{sample_buyer}}};
+      {"account_alias_added", Account::AliasAdded{sample_buyer}},
+      {"account_proved", Account::Proved{sample_time}},
+      {"account_second_factor_changed",
+       Account::SecondFactorChanged{SecondFactor{"sealed", {"digest"}, 7, 2, sample_time}}}};
 }
 
 inline Samples<Seller> samples(const Seller*) {

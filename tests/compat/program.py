@@ -134,10 +134,12 @@ def cluster_settings(size: int) -> list[dict[str, str]]:
 
 
 @contextlib.contextmanager
-def serve_cluster(programs: list[Program], settings: dict[str, str]) -> Iterator[list[Node]]:
+def serve_cluster(programs: list[Program], settings: dict[str, str],
+                  *arguments: str) -> Iterator[list[Node]]:
     """Runs one node per program, on the directories node1, node2 and so on."""
     with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(program.serve(f"node{own['cluster.node']}", settings | own))
+        nodes = [stack.enter_context(
+                     program.serve(f"node{own['cluster.node']}", settings | own, *arguments))
                  for program, own in zip(programs, cluster_settings(len(programs)))]
         for node in nodes:
             node.wait_until_ready()

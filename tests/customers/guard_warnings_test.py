@@ -6,7 +6,10 @@ from shop_case import ROOT, ShopCase
 
 GUARDS = {"accounts.sellers_need_approval": "false",
           "orders.unpaid_places_max": "0", "orders.repeated_holds_max": "0",
-          "shows.per_account_max": "0", "tickets.transfer_needs_confirmation": "false"}
+          "shows.per_account_max": "0", "tickets.transfer_needs_confirmation": "false",
+          "rate.count_by_proof": "false", "accounts.refuse_common_passwords": "false",
+          "accounts.invitation_needs_address": "false", "accounts.recent_sign_in": "0s",
+          "accounts.unapproved_invitations_max": "0", "accounts.unapproved_bytes_max": "0"}
 PRODUCTION = ("--production", "--config", str(ROOT / "config/production.toml"))
 
 

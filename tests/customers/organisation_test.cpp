@@ -122,11 +122,11 @@ TEST_CASE_FIXTURE(Theatre, "the stored form of an organisation matches its golde
   const auto folder = testing::source_folder() / "tests/customers/golden_organisations";
   std::set<std::string> read;
   check_golden_state<Org>(folder, "state", state, read);
-  events.insert(events.end(),
-                {Org::Renamed{"Stage"}, Org::MemberRemoved{ben}, Org::KeyRevoked{added.key.id}});
-  const std::array names{"founded",   "renamed",          "member_set",      "member_removed",
-                         "invited",   "invitation_ended", "address_set",     "addresses_erased",
-                         "key_added", "key_revoked",      "standing_changed"};
+  events.insert(events.end(), {Org::Renamed{"Stage"}, Org::MemberRemoved{ben},
+                               Org::KeyRevoked{added.key.id}, Org::RequirementSet{true}});
+  const std::array names{"founded",   "renamed",          "member_set",       "member_removed",
+                         "invited",   "invitation_ended", "address_set",      "addresses_erased",
+                         "key_added", "key_revoked",      "standing_changed", "requirement_set"};
   std::set<std::size_t> seen;
   for (const Org::Event& event : events)
     if (seen.insert(event.index()).second)

@@ -18,7 +18,9 @@ def together(*actions):
 
 class SharedShop(unittest.TestCase):
     settings = {}
+    arguments = ()
     sends_mail = False
+    data = "data"  # the directory that is verified
 
     @classmethod
     def setUpClass(cls):
@@ -30,12 +32,13 @@ class SharedShop(unittest.TestCase):
             cls.addClassCleanup(cls.mail_server.close)
             cls.settings |= {"mail.smtp_url": f"smtp://127.0.0.1:{cls.mail_server.port}",
                              "server.public_url": "https://tickets.example"}
-        cls.addClassCleanup(cls.program.run, "verify", "data")  # once the node has stopped
+        cls.addClassCleanup(cls.program.run, "verify", cls.data)  # once the node has stopped
         cls.start()
 
     @classmethod
     def start(cls, settings=None):
-        cls.node = cls.enterClassContext(cls.program.serve("data", cls.settings | (settings or {})))
+        cls.node = cls.enterClassContext(
+            cls.program.serve("data", cls.settings | (settings or {}), *cls.arguments))
         cls.node.wait_until_ready()
 
     def setUp(self):

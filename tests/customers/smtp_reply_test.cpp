@@ -21,12 +21,26 @@ TEST_CASE("a refusal is final if it says that the recipient does not exist") {
 
 TEST_CASE("a refusal of the shop, its quota or its message is never final") {
   for (const std::string command : {"AUTH", "MAIL", "RCPT", "DATA"})
-    for (const std::string reply :
-         {"554 Message rejected: daily sending quota exceeded", "550 5.4.5 Daily limit reached",
-          "550 Domain has exceeded the max emails per hour", "552 5.3.4 Message too big",
-          "550 5.1.1 Sender address rejected: User unknown", "554 5.7.1 Invalid signature",
-          "550 relay not permitted", "530 Authentication required", "550 Invalid HELO name",
-          "550 Client host not found", "450 4.1.1 User unknown", "554", ""})
+    for (const std::string reply : {"554 Message rejected: daily sending quota exceeded",
+                                    "550 5.4.5 Daily limit reached",
+                                    "550 Domain has exceeded the max emails per hour",
+                                    "552 5.3.4 Message too big",
+                                    "550 5.1.1 Sender address rejected: User unknown",
+                                    "554 5.7.1 Invalid signature",
+                                    "550 relay not permitted",
+                                    "530 Authentication required",
+                                    "550 Invalid HELO name",
+                                    "550 Client host not found",
+                                    "450 4.1.1 User unknown",
+                                    "554",
+                                    "",
+                                    "550 Invalid SPF record",
+                                    "550 <Ann.Lee@example.com>: DKIM key not found",
+                                    "550 Invalid From address",
+                                    "550 No such PTR record",
+                                    "550 Unknown error",
+                                    "550 Recipient address rejected: invalid DMARC policy",
+                                    "501 Invalid command"})
       CHECK_MESSAGE(!refusal(command, reply).is_permanent, command, " ", reply);
   CHECK_FALSE(refusal("DATA", "554 Invalid header").is_permanent);
 }

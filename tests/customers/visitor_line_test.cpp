@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include <array>
 #include <map>
 #include <random>
 
@@ -25,6 +26,61 @@ struct Room {
   bool admits(std::uint64_t visitor) { return visit(visitor, Action::check).place.may_order(); }
   WaitingRoom::State counts() { return visit(0, Action::check); }
 };
+
+struct PooledRoom : Room {
+  static constexpr WaitingRoom::Pool network{1, true}, mailbox{2, false};
+
+  PooledRoom() { rules.shoppers_max = 8; }
+  WaitingRoom::State from(WaitingRoom::Pool pool, std::uint64_t visitor,
+                          Action action = Action::join) {
+    ++now;
+    return line.visit({action, visitor, {}, rules, pool}, now, is_backlogged).value();
+  }
+};
+
+TEST_CASE("a network has a quarter of the turns, and its others follow in order") {
+  PooledRoom room;
+  for (std::uint64_t visitor = 1; visitor <= 100; ++visitor)
+    CHECK(room.from(room.network, visitor).is_on_standby.has_value() == (visitor > 2));
+  CHECK(room.from({7, true}, 101).place.may_order());
+  room.from(room.network, 1, Action::finish);
+  CHECK(room.admits(3));
+  CHECK_FALSE(room.admits(4));
+}
+
+TEST_CASE("a mailbox takes one visitor off standby at a time") {
+  PooledRoom room;
+  for (std::uint64_t visitor = 1; visitor <= 4; ++visitor) room.from(room.network, visitor);
+  CHECK(room.from(room.mailbox, 3, Action::check).place.may_order());
+  CHECK(room.from(room.mailbox, 4, Action::check).is_on_standby);
+}
+
+TEST_CASE("a network cannot fill the room's memory") {
+  PooledRoom room;
+  room.rules.grace_ms = 3'600'000;
+  for (std::uint64_t visitor = 1; visitor <= VisitorLine::pool_visitors_max; ++visitor)
+    room.from(room.network, visitor);
+  CHECK(room.from(room.network, 1'000'000).place.stage == Stage::outside);
+  CHECK(room.from(room.mailbox, 1'000'000).place.may_order());
+}
+
+TEST_CASE("under any visits no pool exceeds its share, and the room ends up empty") {
+  for (unsigned seed = 0; seed < 20; ++seed) {
+    std::mt19937 dice{seed};
+    PooledRoom room;
+    for (int step = 0; step < 2'000; ++step) {
+      room.now += static_cast<DurationMs>(dice() % 500);
+      const std::uint64_t visitor = 1 + dice() % 40;
+      const std::array actions{Action::join, Action::check, Action::finish, Action::leave};
+      const auto seen =
+          room.from(dice() % 4 == 0 ? room.mailbox : room.network, visitor, actions.at(dice() % 4));
+      REQUIRE(seen.waiting + seen.shopping <= 3);
+    }
+    room.now += 86'400'000;
+    CHECK(room.counts().waiting + room.counts().shopping == 0);
+    CHECK(room.from(room.network, 99).place.may_order());
+  }
+}
 
 TEST_CASE("visitors who have left block nobody after the grace time") {
   Room room;

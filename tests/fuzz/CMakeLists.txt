@@ -44,7 +44,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  message next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
-  fuzzed_sources(http/requests auth cross_origin email idempotency office_forms order_request
+  fuzzed_sources(http/requests auth common_passwords cross_origin email idempotency office_forms order_request
                  origin reason refund_request shows/* subscriptions validation)
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
@@ -53,7 +53,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
-                        dep_asio dep_cctz dep_cmark dep_csv dep_curl Threads::Threads ${CMAKE_DL_LIBS})
+                        dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_zxcvbn
+                        Threads::Threads ${CMAKE_DL_LIBS})
   # Clang 14 needs these to read headers that declare coroutines, as in .clang-tidy.
   target_compile_definitions(usher_fuzzed PUBLIC __cpp_impl_coroutine=201902L ASIO_HAS_CO_AWAIT=1
                              ASIO_HAS_STD_COROUTINE=1)

@@ -20,6 +20,9 @@ UNRECORDED = {
     "It names the wanted state, and must work while a key's shard has no quorum.": CLUSTER,
     "It only starts or ends sessions.": "signIn signOut createVisitor",
     "Its link works once, and a repeat only signs in.": "changeAddress",
+    "Its link works once for each key, and a repeat signs in again.": "signInByLink",
+    "It stores nothing.": "newSecondFactorSecret",
+    "It adds only what is missing.": "addGuestOrders",
     "It is a read, and a POST only to keep an address out of logs.":
         "lookUp lookUpTickets searchOrders searchAllOrders",
     "It is a read, and a POST only to keep a token out of logs.":
@@ -31,6 +34,9 @@ UNRECORDED = {
     "It pays only what is due.": "runPayouts",
     "A repeat is meant to get a new link or new events.":
         "startOnboarding createDashboardLink nextEvents"}
+
+# A repeat of these is refused, because the first request has ended its session.
+ENDING_THE_SESSION = {"setSecondFactor", "removeSecondFactor"}
 
 # These refuse If-Match: a POST with 400, and a DELETE with 412, because no ETag can match.
 UNVERSIONED = {
@@ -45,14 +51,16 @@ UNVERSIONED = {
     "It is an action on an organisation or a production, which show no version.":
         "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
         "unblockOrganisation addDates publishProduction stopProduction cancelProduction "
-        "importProductionSeats",
+        "importProductionSeats requireSecondFactor giveBackOrganisation",
     "It changes only the seats that it names.":
         "holdSeats releaseSeats setSeatKind holdProductionSeats releaseProductionSeats "
         "setProductionSeatKind",
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
         "confirmAddress blockAccount unblockAccount closeAccountAsOperator "
-        "requestAddressChange changeAddress setLanguage",
+        "requestAddressChange changeAddress setLanguage requestSignInLink signInByLink "
+        "addGuestOrders newSecondFactorSecret setSecondFactor removeSecondFactor "
+        "removeSecondFactorAsOperator",
     "It is a read.":
         "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage previewGift "
         "searchAllOrders",
@@ -83,7 +91,7 @@ SECRET_FIELDS = {"code", "token", "secret", "password", "currentPassword"}
 SELLERS_CODES = {"createCode", "editCode"}
 
 # Their address is erased once its mail is sent. The number of copies varies while that happens.
-ERASING = {"requestAddressChange"}
+ERASING = {"requestAddressChange", "requestSignInLink"}
 
 
 def names_in(reasons):
@@ -212,7 +220,8 @@ class Conventions(RouteCase):
         # An erasure moves the records into compressed tables, so those that erase come last.
         closings = {"closeAccount", "closeAccountAsOperator", "withdrawInvitation", "setMemberRole",
                     "removeMember", "setOrderContact", "eraseOrderContact"}
-        self.for_each(lambda each: each.id not in {*names_in(UNRECORDED), *closings}, check)
+        others = {*names_in(UNRECORDED), *ENDING_THE_SESSION, *closings}
+        self.for_each(lambda each: each.id not in others, check)
         self.assertTrue(self.seller.email.encode() in check_stored(), "the records are unreadable")
         self.for_each(lambda each: each.id in closings, check)
         check_stored()
@@ -237,6 +246,15 @@ class Conventions(RouteCase):
             self.assertEqual(call.send(operation, Idempotency_Key="key").status, call.status)
 
         self.for_each(lambda operation: operation.id in names_in(UNRECORDED), check)
+
+    def test_a_repeat_from_an_ended_session_changes_nothing(self):
+        def check(operation, call):
+            call.check(call.send(operation, Idempotency_Key="key"))
+            after = state(call)
+            self.assertEqual(call.send(operation, Idempotency_Key="key").status, 401)
+            self.assertEqual(state(call), after)
+
+        self.for_each(lambda operation: operation.id in ENDING_THE_SESSION, check)
 
     def test_if_match_needs_the_current_version(self):
         def check(operation, call):

@@ -6,12 +6,12 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "customers"))
 
-from shop_case import PASSWORD, PUBLIC_URL, ShopCase  # noqa: E402
+from shop_case import PASSWORD, PUBLIC_URL, ShopCase, User  # noqa: E402
 from program import OPERATOR, Answer, eventually, serve_cluster  # noqa: E402
 from stand_in import stand_in_url  # noqa: E402
 from tiers import IS_SANITIZED  # noqa: E402
 
-__all__ = ["OPERATOR", "PASSWORD", "PUBLIC_URL", "Answer", "RouteCase", "eventually"]
+__all__ = ["OPERATOR", "PASSWORD", "PUBLIC_URL", "Answer", "RouteCase", "User", "eventually"]
 
 WIDE = "\ufdfa"  # three bytes that become 18 characters when they are folded for comparison
 TITLE = WIDE * 200

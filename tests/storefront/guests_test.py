@@ -162,8 +162,7 @@ class UnpaidLimits(GuestShop):
         self.guest.hold(self.show, 3)
         again = self.new_guest()
         again.email = self.guest.email
-        self.assertEqual(self.refusal(again, 2),
-                         f"{too_large}, and you hold 3. Pay or cancel an order first")
+        self.assertEqual(self.refusal(again, 2), too_large)  # anybody can type the address
         self.assertIn("Guests at your network address", self.refusal(self.new_guest(), 4))
         self.assertEqual(self.refusal(self.new_guest(), 5), too_large)
 

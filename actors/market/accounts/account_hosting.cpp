@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
@@ -11,10 +12,11 @@
 
 namespace usher {
 
-std::vector<ViewRow> Hosted<AuditEntry>::rows(const AuditId& id, const AuditEntry::State&) {
+std::vector<ViewRow> Hosted<AuditEntry>::rows(const AuditId& id, const AuditEntry::State& entry) {
   ByteWriter key;
+  if (entry.member) key.text(entry.member->seller.text);
   put(key, id.by_time());
-  return {{View::audit_log, key.take()}};
+  return {{entry.member ? View::organisation_log : View::audit_log, key.take()}};
 }
 
 std::string slot_prefix(Slot slot) { return ByteWriter{}.u16(slot).take(); }
@@ -43,7 +45,8 @@ void Hosted<Account>::derive_births(const AccountKey& key, Version, const Accoun
       {stream_of(place), 0, {encode(claimed)}, encode_state(RequestKey::evolve(nullptr, claimed))});
 }
 
-void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, const Account::State*,
+void Hosted<Account>::attach(const AttachContext& context, const AccountKey&,
+                             const Account::State* before,
                              const std::vector<Account::Event>& events, const Account::State& after,
                              Derived& out) {
   constexpr DurationMs confirmation_link_ms = 7 * 86'400'000;
@@ -55,7 +58,7 @@ void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, co
     const auto is = [updated = std::get_if<Account::Updated>(&event)](Account::Change change) {
       return updated && updated->change == change;
     };
-    if (std::holds_alternative<Account::SignedUp>(event) ||
+    if ((std::holds_alternative<Account::SignedUp>(event) && !after.is_proved) ||
         is(Account::Change::request_confirmation))
       mail.add({.kind = MailKind::confirm_address,
                 .to = after.user,
@@ -64,13 +67,27 @@ void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, co
       mail.add({.kind = MailKind::reset_password,
                 .to = after.user,
                 .until = context.now + reset_link_ms});
-    if (is(Account::Change::set_password))
+    if (is(Account::Change::set_password) && after.has_password())
       mail.add({.kind = MailKind::password_changed, .to = after.user});
   }
+  if (!before || after.closed) return;
+  const auto secret_of = [](const Account::State& account) {
+    return account.second_factor.value_or(SecondFactor{}).sealed_secret;
+  };
+  if (secret_of(*before) != secret_of(after))
+    mail.add({after.second_factor ? MailKind::second_factor_set : MailKind::second_factor_removed,
+              after.user});
 }
 
 void Hosted<Account>::perform(const Outbox& outbox, const AccountKey& key, const Account::Effect&) {
   static_cast<const MarketGauges&>(outbox.runtime().gauges).check_closing(key);
+}
+
+void Hosted<Account>::explain(Refusal& refusal, const Account::State* account,
+                              const Account::Command&) {
+  if (!is(refusal, Rejection::second_factor_paused)) return;
+  const SecondFactor& factor = account->second_factor.value();
+  refusal.retry_after_ms = factor.pause_ms(factor.attempted_at);
 }
 
 bool Hosted<Account>::is_repeatable(const Account::Command& command) {

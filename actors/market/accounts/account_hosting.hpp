@@ -24,10 +24,11 @@ struct Hosted<Account> : HostedPlainly<Account> {
   static void derive_births(const AccountKey& key, Version, const Account::Event& event,
                             Derived& out);
   // Queues its mail.
-  static void attach(const AttachContext& context, const AccountKey&, const Account::State*,
+  static void attach(const AttachContext& context, const AccountKey&, const Account::State* before,
                      const std::vector<Account::Event>& events, const Account::State& after,
                      Derived& out);
   static void perform(const Outbox& outbox, const AccountKey& key, const Account::Effect&);
+  static void explain(Refusal& refusal, const Account::State* account, const Account::Command&);
 };
 
 template <>

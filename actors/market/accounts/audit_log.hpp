@@ -1,4 +1,4 @@
-// The permanent record of the operator's actions.
+// The permanent record of what the operator and the members of organisations do.
 #pragma once
 
 #include "actors/market/core/task.hpp"
@@ -17,6 +17,8 @@ class AuditLog {
   Task<Seen<AuditEntry>> ask(AuditId id, AuditEntry::Command command, AskOptions options) const;
   // Newest first.
   Task<Page<AuditRow>> list(PageRequest page) const;
+  // What the organisation's members did, newest first.
+  Task<Page<AuditRow>> list(OrganisationId seller, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

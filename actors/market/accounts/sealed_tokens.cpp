@@ -15,6 +15,10 @@ std::string purpose_key(std::string_view key, std::string_view purpose) {
   return to_hex(hmac_of(key_for_signing(key), "usher token " + std::string{purpose}));
 }
 
+bool names_address(MailKind purpose) {
+  return purpose == MailKind::change_address || purpose == MailKind::sign_in_link;
+}
+
 std::string token_prefix(TokenKind kind) { return {'u', static_cast<char>(kind), '_'}; }
 
 bool is_same_token(std::string_view token, std::string_view expected) {
@@ -52,7 +56,7 @@ AccountLink link_for(const Account::State& account) {
 
 std::string link_token(std::string_view key, MailKind purpose, const AccountLink& link,
                        TimeMs until) {
-  if (purpose == MailKind::change_address)
+  if (names_address(purpose))
     return seal_fields(purpose_key(key, name_of(purpose)), until, link.user.text,
                        link.password_mark, link.new_address);
   return seal_fields(purpose_key(key, name_of(purpose)), until, link.user.text, link.password_mark);
@@ -65,9 +69,21 @@ std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpos
     return unseal_fields(purpose_key(key, name_of(purpose)), token, now, link.user.text,
                          link.password_mark, more...);
   };
-  const bool is_read =
-      purpose == MailKind::change_address ? unseal_link(link.new_address) : unseal_link();
+  const bool is_read = names_address(purpose) ? unseal_link(link.new_address) : unseal_link();
   return is_read ? std::optional{link} : std::nullopt;
+}
+
+std::string enrolment_token(std::string_view key, const UserId& user, const std::string& secret,
+                            TimeMs until) {
+  return seal_fields(purpose_key(key, "enrolment " + user.text), until, secret);
+}
+
+std::optional<std::string> read_enrolment_token(std::string_view key, const UserId& user,
+                                                std::string_view token, TimeMs now) {
+  std::string secret;
+  if (!unseal_fields(purpose_key(key, "enrolment " + user.text), token, now, secret))
+    return std::nullopt;
+  return secret;
 }
 
 std::string invitation_token(std::string_view key, const InvitationLink& link) {

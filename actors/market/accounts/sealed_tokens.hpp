@@ -17,8 +17,8 @@ inline constexpr std::size_t sealed_token_bytes_max = 2'048;
 
 struct AccountLink {
   UserId user;
-  std::string password_mark;     // makes a reset link single-use
-  std::string new_address = {};  // only for a change of address
+  std::string password_mark;     // makes a reset link single-use; a sign-in link has its mail's id
+  std::string new_address = {};  // only for a change of address, and for a sign-in link
   bool operator==(const AccountLink&) const = default;
 };
 [[nodiscard]] AccountLink link_for(const Account::State& account);
@@ -28,6 +28,13 @@ struct AccountLink {
                                      const AccountLink& link, TimeMs until);
 [[nodiscard]] std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpose,
                                                          std::string_view token, TimeMs now);
+
+// The secret of a second factor while the user sets it up.
+[[nodiscard]] std::string enrolment_token(std::string_view key, const UserId& user,
+                                          const std::string& secret, TimeMs until);
+[[nodiscard]] std::optional<std::string> read_enrolment_token(std::string_view key,
+                                                              const UserId& user,
+                                                              std::string_view token, TimeMs now);
 
 // An invitation's token is only signed, so it is always the same. The organisation knows its
 // expiry.

@@ -17,5 +17,6 @@ namespace usher {
 // Both can be repeated, and answer with the seller's record.
 Task<Seen<DoorStaff>> grant_staff_link(Invocation call, DoorStaffId named, StaffLink link);
 Task<Seen<DoorStaff>> revoke_staff_link(Invocation call, UserId seller, StaffLinkId id);
+Task<> revoke_staff_links(Invocation call, UserId seller);
 
 }  // namespace usher

@@ -14,6 +14,7 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 
@@ -81,6 +82,43 @@ struct FoundOrders {
       if (!is_searched(*order->state, seller, show) &&
           (show || !is_named || !is_sale_of(node.runtime.journal, *order->state, seller)))
         continue;
+      page.rows.push_back({*each, order->version, *order->state});
+      scan.add_entry(raw_key(*each));
+    }
+    return page;
+  }
+};
+
+struct GuestOrders {
+  static constexpr QueryId id = QueryNumber::guest_orders;
+  using Item = OrderRow;
+  std::string address;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const {
+    return ListPlan{node.runtime.lists, "guest orders", AudienceService::found_max, keys_descending}
+        .partial_if(true);
+  }
+  [[nodiscard]] bool is_wanted(const Order::State& order) const {
+    return order.guest && order_of_guest(order.buyer) && order.contact &&
+           mailbox_name(order.contact->email) == address &&
+           (order.status == Order::Status::complete || order.awaits_proof());
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    const Journal& journal = node.runtime.journal;
+    std::set<OrderId> ids;
+    for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+      if (!scan.covers(shard)) continue;
+      auto found = node.totals.find_contacts(shard, {{}, address, {}, 0, /*is_address=*/true});
+      if (!found) return tl::unexpected{found.error()};
+      ids.merge(*found);
+    }
+    Page<Item> page;
+    for (auto each = ids.rbegin();
+         each != ids.rend() && page.rows.size() < AudienceService::found_max; ++each) {
+      const auto order =
+          stored_aggregate<Order>(journal, node.runtime.shards.shard_of(each->slot()), *each);
+      if (!order || !order->state) return failed_with(Failure::unavailable);
+      if (!is_wanted(*order->state)) continue;
       page.rows.push_back({*each, order->version, *order->state});
       scan.add_entry(raw_key(*each));
     }
@@ -184,7 +222,7 @@ struct Movements {
 AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
     : queries_(queries), readers_(new Readers{queries.runtime(), totals}) {
   using namespace audience_query;
-  define_lists<FoundOrders, OrderTable, Addresses, Movements>(queries, *readers_);
+  define_lists<FoundOrders, GuestOrders, OrderTable, Addresses, Movements>(queries, *readers_);
 }
 
 Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
@@ -192,6 +230,11 @@ Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
   if (!all_nodes_read_release_0_4()) return answered<Page<OrderRow>>(Page<OrderRow>{});
   return read_list(queries_, *readers_,
                    audience_query::FoundOrders{std::move(seller), std::move(text), show});
+}
+
+Task<Page<OrderRow>> AudienceService::guest_orders(std::string address) const {
+  if (!all_nodes_read_release_0_5()) return answered<Page<OrderRow>>(awaits_upgrade());
+  return read_list(queries_, *readers_, audience_query::GuestOrders{std::move(address)});
 }
 
 Task<Page<OrderRow>> AudienceService::orders(OrderFilter filter, PageRequest page) const {

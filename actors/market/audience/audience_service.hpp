@@ -50,6 +50,9 @@ class AudienceService {
   // Orders for the seller's shows, by their number or contact, a document's number or a gateway's
   // id. A number or an order's id also finds the seller's other sales.
   Task<Page<OrderRow>> find(UserId seller, std::string text, std::optional<ShowId> show) const;
+  // The complete or waiting orders that guests have placed online with this normalised address,
+  // and that no account has. At most found_max. It needs cluster version 14.
+  Task<Page<OrderRow>> guest_orders(std::string address) const;
   // See order_table.hpp. It needs cluster version 14.
   Task<Page<OrderRow>> orders(OrderFilter filter, PageRequest page) const;
   // Users without an open account are left out.

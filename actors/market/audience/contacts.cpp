@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "actors/market/audience/audience_service.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -90,6 +92,26 @@ Task<Seen<Order>> claim_order(Invocation call, OrderId id, TimeMs link_at) {
   co_return co_await contacts::assign(call, order.state->clearer(), join);
 }
 
+Task<Seen<Order>> accept_free_order(const Invocation& call, const OrderRow& order) {
+  Order::StartPayment accept{PaymentId{order.id.bytes()}, order.state.buyer, {}};
+  accept.has_proof = true;
+  return call.market.orders.pay(order.id, std::move(accept), call.ask_options());
+}
+
+// A rejection means that the order has expired, or has been redirected or claimed meanwhile.
+Task<std::vector<OrderId>> claim_orders_of(Invocation call, std::string address) {
+  const auto found = co_await call.market.audience.guest_orders(std::move(address));
+  std::vector<OrderId> claimed;
+  for (const OrderRow& row : found.rows) {
+    if (row.state.awaits_proof()) co_await attempt(accept_free_order(call, row));
+    const auto added = co_await attempt(claim_order(call, row.id, row.state.guest.value().link_at));
+    if (added) claimed.push_back(row.id);
+    if (!added && std::holds_alternative<Failure>(added.error().why))
+      co_return tl::unexpected{added.error()};
+  }
+  co_return claimed;
+}
+
 Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   auto read = co_await contacts::supported_order(call, id);
   const Order::State& order = *read.state;
@@ -99,10 +121,13 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   if (order_of_guest(order.buyer) && order.contact.value_or(Contact{}).email.empty())
     co_return rejected_as(Rejection::mail_not_resendable,
                           phrase("The order has no e-mail address"));
-  const Mail::Command queue = Mail::Queue{{MailKind::confirmation, order.buyer, id.hex(),
-                                           order.ticket.title, order.total(), order.places()},
-                                          {},
-                                          id};
+  MailRequest again{MailKind::confirmation, order.buyer,   id.hex(),
+                    order.ticket.title,     order.total(), order.places()};
+  if (all_nodes_read_release_0_5()) {
+    again.is_repeat = true;
+    if (call.caller.user == order.buyer) again.is_bulk = true;
+  }
+  const Mail::Command queue = Mail::Queue{again, {}, id};
   co_await call.market.outbox.ask(mail, queue, call.ask_options());
   co_return read;
 }

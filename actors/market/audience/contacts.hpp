@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
@@ -19,6 +20,12 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact);
 Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email);
 // The caller is signed in and has shown the order's link, which was issued for `link_at`.
 Task<Seen<Order>> claim_order(Invocation call, OrderId id, TimeMs link_at);
+// Completes an order that awaits proof. The caller has proved its address.
+Task<Seen<Order>> accept_free_order(const Invocation& call, const OrderRow& order);
+// For the proved owner of the address: adds the guests' orders that have it to the caller's
+// account, and first completes those that waited for this proof. Gives the orders that it has
+// added, which are at most AudienceService::found_max.
+Task<std::vector<OrderId>> claim_orders_of(Invocation call, std::string address);
 // Mails the buyer's tickets again, once for each `mail`, which is in the order's slot.
 Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail);
 

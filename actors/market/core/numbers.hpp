@@ -118,6 +118,9 @@ enum class RecordType : std::uint16_t {
   mail_address_erased = 237,
   identity_changed = 238,
   shop_file_stored = 239,
+  account_proved = 240,
+  account_second_factor_changed = 241,
+  organisation_requirement_set = 242,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -149,7 +152,8 @@ using ShopStreams = StreamTable<
               RecordType::account_signed_out, RecordType::account_updated,
               RecordType::account_details_set, RecordType::account_details_erased,
               RecordType::account_closing_finished, RecordType::account_language_set,
-              RecordType::account_alias_added>,
+              RecordType::account_alias_added, RecordType::account_proved,
+              RecordType::account_second_factor_changed>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
               RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued,
               RecordType::mail_address_set, RecordType::mail_address_erased>,
@@ -184,7 +188,8 @@ using ShopStreams = StreamTable<
               RecordType::organisation_member_removed, RecordType::organisation_invited,
               RecordType::organisation_invitation_ended, RecordType::organisation_address_set,
               RecordType::organisation_addresses_erased, RecordType::organisation_key_added,
-              RecordType::organisation_key_revoked, RecordType::organisation_standing_changed>,
+              RecordType::organisation_key_revoked, RecordType::organisation_standing_changed,
+              RecordType::organisation_requirement_set>,
     StreamRow<struct Waiter, Id<struct WaiterTag>, 'n', RecordType::waiter_joined,
               RecordType::waiter_ended>,
     StreamRow<struct SaleProgress, Id<struct SaleProgressTag>, 'g',
@@ -223,6 +228,7 @@ enum class View : std::uint8_t {
   organisations = 44,          // organisation id by time; except those that are dissolved
   organisations_by_member = 45,  // user, organisation id by time
   mail_by_order = 46,            // order id, mail id
+  organisation_log = 47,         // seller, entry id by time
   orders_by_show = 50,           // show id, order id; paid orders only
   orders_by_payee = 51,          // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,          // show id, waiter id; except those who left
@@ -233,8 +239,10 @@ enum class View : std::uint8_t {
   // These two have the seller, a time, the order's id and an index: see seller_rows.hpp.
   documents = 57,
   counter_movements = 58,
-  orders_by_network = 59,  // OnlineGuest::network, placed_at, order id; unless they are paid
-  positions = 0xf0,        // service, name; kept by a rebuild, because no record gives it again
+  // Holder, placed_at, order id. An order is under its pool until it is complete, and then under
+  // its visitor if it cost money.
+  orders_by_pool = 59,
+  positions = 0xf0,  // service, name; kept by a rebuild, because no record gives it again
 };
 
 // The ids of remote queries, which are part of the peer protocol.
@@ -298,6 +306,10 @@ struct QueryNumber {
     order_table = 73,
     dates_of_seller = 74,
     recent_sales = 75,
+    paid_order = 76,
+    guest_orders = 77,
+    organisation_log = 78,
+    later_outbox_lane = 79,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

@@ -88,8 +88,11 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
     rows.push_back({view, by_buyer.take()});
   };
   add_buyer(View::orders_by_buyer, state.buyer);
-  if (state.guest && state.status != Order::Status::complete)
-    add_buyer(View::orders_by_network, state.guest->network);
+  if (state.status != Order::Status::complete) {
+    if (const UserId* pool = state.pool()) add_buyer(View::orders_by_pool, *pool);
+  } else if (state.guest && state.show && state.show->counting && !state.is_free()) {
+    add_buyer(View::orders_by_pool, state.show->counting->visitor);
+  }
   for (const auto& payment : state.payments)
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});

@@ -15,6 +15,8 @@ struct ShopRules {
   bool transfer_needs_confirmation = false;
   bool sellers_need_approval = false;
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
+  bool counts_by_proof = false;        // see standing.hpp
+  bool can_prove = false;              // the shop sends mail
 
   [[nodiscard]] bool limits_holds() const {
     return unpaid_places_max != 0 || repeated_holds_max != 0;

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/staff_links.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
@@ -75,17 +74,6 @@ Step cancel_order(Invocation call, UserId /*buyer*/, OrderRow order) {
   co_return unless_rejected(ended);
 }
 
-Step revoke_staff_links(Invocation call, UserId seller) {
-  AdmissionService& admission = call.market.admission;
-  const auto staff = co_await attempt(admission.staff(seller, call.deadline()));
-  if (!staff) co_return unless_rejected(staff);
-  for (const StaffLink& link : staff->state->links) {
-    const auto revoked = co_await attempt(revoke_staff_link(call, seller, link.id));
-    co_await unless_rejected(revoked);
-  }
-  co_return {};
-}
-
 Step suspend_unsold_listing(Invocation call, UserId seller, TicketRow ticket) {
   if (ticket.state.sale()) co_return {};
   co_return co_await suspend_listing(call, seller, ticket);
@@ -107,7 +95,7 @@ Step stop_trading(Invocation call, UserId user, activity::Visit<TicketRow> on_li
 Task<> stop_activity(Invocation call, UserId user) {
   if (!all_nodes_read_release_0_4()) co_return {};
   co_await blocking::stop_trading(call, user, blocking::suspend_listing);
-  co_await blocking::revoke_staff_links(call, user);
+  co_await revoke_staff_links(call, user);
   co_await activity::block_organisations(call, user, stop_activity);
   co_return {};
 }

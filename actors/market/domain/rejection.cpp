@@ -154,6 +154,14 @@ std::string_view name_of(Rejection rejection) {
       return "gift_not_open";
     case Rejection::address_not_changeable:
       return "address_not_changeable";
+    case Rejection::wrong_second_factor:
+      return "wrong_second_factor";
+    case Rejection::second_factor_paused:
+      return "second_factor_paused";
+    case Rejection::second_factor_missing:
+      return "second_factor_missing";
+    case Rejection::invitation_for_another:
+      return "invitation_for_another";
   }
   return "unknown";
 }

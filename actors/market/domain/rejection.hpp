@@ -91,7 +91,12 @@ enum class Rejection : std::uint16_t {
   account_required,
   gift_not_open,
   address_not_changeable,
+  // second factors and invitations
+  wrong_second_factor,
+  second_factor_paused,
+  second_factor_missing,  // the organisation requires one
+  invitation_for_another,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::address_not_changeable; }
+constexpr Rejection last_of(Rejection) { return Rejection::invitation_for_another; }
 
 }  // namespace usher

@@ -73,9 +73,10 @@ struct UnpaidOrders {
     const Order::State& order = *stored->state;
     const bool is_complete = order.status == Order::Status::complete;
     if (is_complete && !order.is_free()) return true;
-    holds.push_back(
-        {HolderKey::of(order.guest && !is_complete ? order.guest->network : order.buyer),
-         HoldCount::in(record.shard, 1, order.has_ended() ? 0 : order.places())});
+    const auto count = HoldCount::in(record.shard, 1, order.has_ended() ? 0 : order.places());
+    const UserId* pool = is_complete ? nullptr : order.pool();
+    if (pool) holds.push_back({HolderKey::of(*pool), count});
+    if (!pool || !order.guest) holds.push_back({HolderKey::of(order.buyer), count});
     return true;
   }
 };

@@ -20,8 +20,10 @@ std::string MailBudget::mailbox_of(std::string_view account_name) {
   return key;
 }
 
-MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailKind kind) {
-  const std::string key = mailbox_of(account_name) + static_cast<char>(kind);
+MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailKind kind,
+                                            bool is_repeat) {
+  const std::string key =
+      mailbox_of(account_name) + static_cast<char>(kind) + (is_repeat ? 'r' : 'f');
   if (const auto found = recent_.find(key); found != recent_.end()) return found->second;
   const auto old = older_.extract(key);
   if (recent_.size() >= counters_max / 2) older_ = std::exchange(recent_, {});
@@ -30,7 +32,7 @@ MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailK
 
 static bool is_account_link(MailKind kind) {
   return kind == MailKind::confirm_address || kind == MailKind::reset_password ||
-         kind == MailKind::change_address;
+         kind == MailKind::change_address || kind == MailKind::sign_in_link;
 }
 
 bool MailBudget::is_exempt(bool is_confirmed, MailKind kind) {
@@ -40,18 +42,22 @@ bool MailBudget::is_exempt(bool is_confirmed, MailKind kind) {
   return is_confirmed && (!is_caused_by_others || kind == MailKind::reset_password);
 }
 
-bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind kind, TimeMs now) {
+bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind kind, TimeMs now,
+                      bool is_repeat) {
   if (is_exempt(is_confirmed, kind)) return true;
-  const DurationMs window_ms = is_confirmed ? 3'600'000 : 86'400'000;
-  Counter& counter = counter_of(account_name, kind);
+  // A sign-in link works for an hour, so whoever uses up the count leaves its owner a valid one.
+  const DurationMs window_ms =
+      is_confirmed || kind == MailKind::sign_in_link ? 3'600'000 : 86'400'000;
+  Counter& counter = counter_of(account_name, kind, is_repeat);
   if (counter.count == 0 || now - counter.since >= window_ms) counter = {now, 0};
   if (counter.count >= (is_account_link(kind) ? links_max : notices_max_)) return false;
   ++counter.count;
   return true;
 }
 
-void MailBudget::give_back(std::string_view account_name, MailKind kind) {
-  if (Counter& counter = counter_of(account_name, kind); counter.count > 0) --counter.count;
+void MailBudget::give_back(std::string_view account_name, MailKind kind, bool is_repeat) {
+  if (Counter& counter = counter_of(account_name, kind, is_repeat); counter.count > 0)
+    --counter.count;
 }
 
 std::size_t MailRate::take(std::size_t wanted, TimeMs now, std::size_t kept) {

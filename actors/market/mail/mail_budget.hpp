@@ -13,6 +13,13 @@
 
 namespace usher {
 
+struct BudgetedMail {
+  std::string account_name;  // normalized
+  bool is_confirmed = false;
+  MailKind kind = MailKind::confirmation;
+  bool is_repeat = false;  // repeats have their own count
+};
+
 class MailBudget {
  public:
   static constexpr std::size_t links_max = 5;
@@ -26,19 +33,20 @@ class MailBudget {
   [[nodiscard]] static bool is_exempt(bool is_confirmed, MailKind kind);
 
   // Counts a mail, or returns false if the mailbox has had its limit of that kind: in an hour if
-  // the address is confirmed, otherwise in a day. Each kind has its own count, so unwanted mail
-  // cannot crowd out a ticket or a reset link. `account_name` is normalized.
+  // the address is confirmed or the mail is a sign-in link, otherwise in a day. Each kind has its
+  // own count, so unwanted mail cannot crowd out a ticket or a reset link. `account_name` is
+  // normalized.
   [[nodiscard]] bool take(std::string_view account_name, bool is_confirmed, MailKind kind,
-                          TimeMs now);
+                          TimeMs now, bool is_repeat = false);
   // Undoes take() for a mail that was not delivered.
-  void give_back(std::string_view account_name, MailKind kind);
+  void give_back(std::string_view account_name, MailKind kind, bool is_repeat = false);
 
  private:
   struct Counter {
     TimeMs since = 0;
     std::size_t count = 0;
   };
-  Counter& counter_of(std::string_view account_name, MailKind kind);
+  Counter& counter_of(std::string_view account_name, MailKind kind, bool is_repeat);
 
   const std::size_t notices_max_;
   std::unordered_map<std::string, Counter> recent_, older_;

@@ -7,7 +7,6 @@
 
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/serial_actor.hpp"
-#include "actors/market/mail/mail_budget.hpp"
 #include "actors/runtime/exactly_once.hpp"
 
 namespace usher {
@@ -47,8 +46,8 @@ struct MailLimits::UseBudget {
     return on_actor<Result>(call.market, [use = std::move(request)](State& state) {
       if (!use.gives_back)
         return state.budget.take(use.mail.account_name, use.mail.is_confirmed, use.mail.kind,
-                                 state.now());
-      state.budget.give_back(use.mail.account_name, use.mail.kind);
+                                 state.now(), use.mail.is_repeat);
+      state.budget.give_back(use.mail.account_name, use.mail.kind, use.mail.is_repeat);
       return true;
     });
   }

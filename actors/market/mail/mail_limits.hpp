@@ -9,6 +9,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -16,12 +17,6 @@ namespace usher {
 struct MailAllowances {
   std::size_t per_address_max = 0;
   std::size_t per_minute_max = 0;  // 0: no limit
-};
-
-struct BudgetedMail {
-  std::string account_name;  // normalized
-  bool is_confirmed = false;
-  MailKind kind = MailKind::confirmation;
 };
 
 class MailLimits {

@@ -504,6 +504,83 @@ class Letter {
             link(show_page())};
   }
 
+  [[nodiscard]] MailText sign_in_link() const {
+    const std::string end =
+        token_url("/auth/link") +
+        line("It works once, until {until}. If you did not ask for it, ignore this mail.");
+    if (request_.about.empty())
+      return {say("Your sign-in link"),
+              line("Open this link to sign in and find your tickets. If you are about to order, "
+                   "open it on the same device:") +
+                  end};
+    const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
+    return {say("Confirm your free tickets: {title}"),
+            line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
+                 "until {text}. Open this link by then to complete the order:",
+                 language_.time_with_zone(request_.answer_by.value_or(0), zone)) +
+                end};
+  }
+
+  [[nodiscard]] std::string role_name(MemberRole role) const {
+    switch (role) {
+      case MemberRole::owner:
+        return say("Owner");
+      case MemberRole::manager:
+        return say("Manager");
+      case MemberRole::editor:
+        return say("Editor");
+      case MemberRole::box_office:
+        return say("Box office");
+      case MemberRole::door:
+        break;
+    }
+    return say("Door");
+  }
+
+  [[nodiscard]] std::string news_line(OwnerNotice::What what) const {
+    using enum OwnerNotice::What;
+    switch (what) {
+      case invited:
+        return line("Somebody was invited to your organisation.");
+      case joined:
+        return line("Somebody has joined your organisation.");
+      case role_changed:
+        return line("A member of your organisation was given another role.");
+      case removed:
+        return line("A member has left your organisation, or was removed.");
+      case ownership_ended:
+        return line("You are no longer an owner of this organisation.");
+      case key_added:
+        return line("An API key was created for your organisation.");
+      case staff_link_added:
+        return line("A staff link was created for your organisation.");
+      case payouts_opened:
+        return line("Your organisation's payout settings at Stripe were opened.");
+      case invoice_details_changed:
+        return line("Your organisation's invoice details were changed.");
+      case second_factor_optional:
+        break;
+    }
+    return line("Your organisation no longer requires a second factor.");
+  }
+
+  // Anybody can sign up with another person's address, so the name goes only to a confirmed one.
+  [[nodiscard]] MailText owner_notice() const {
+    const OwnerNotice notice = request_.notice.value_or(OwnerNotice{});
+    const std::string subject = details_.is_confirmed && !name_.empty()
+                                    ? say("Security notice: {name}")
+                                    : say("Security notice");
+    const std::string news =
+        news_line(notice.what) + (notice.role ? line("Role: {text}", role_name(*notice.role)) : "");
+    if (notice.what == OwnerNotice::What::ownership_ended)
+      return {subject, news + line("If you did not expect this, contact the shop, which can give "
+                                   "the organisation back.")};
+    return {subject, news +
+                         line("If you did not expect this, undo it and choose a new password. The "
+                              "organisation's log shows who did it:") +
+                         url("/organisation?organisation=" + notice.seller.text)};
+  }
+
   const MailRequest& request_;
   const MailDetails& details_;
   const Language& language_;
@@ -675,6 +752,23 @@ MailText Letter::text() const {
                   attachment() + wallet_link()};
     case MailKind::message:
       return sellers_message();
+    case MailKind::sign_in_link:
+      return sign_in_link();
+    case MailKind::organisation_notice:
+      return owner_notice();
+    case MailKind::second_factor_set:
+      return {say("A second factor was set up"),
+              line("Signing in to your account now needs a code from an authenticator app.") +
+                  line("If this was not you, contact the shop now.")};
+    case MailKind::second_factor_removed:
+      return {say("Your second factor was removed"),
+              line("Signing in to your account no longer needs a code.") +
+                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
+    case MailKind::tickets_redirected:
+      return {say("Your tickets went to another address: {title}"),
+              line("The e-mail address of your order for \"{name}\" was changed. The codes and the "
+                   "link in earlier mail no longer work.") +
+                  number_line() + line("If you did not ask for this, contact the shop.")};
     case MailKind::transfer_sent:
       break;
   }

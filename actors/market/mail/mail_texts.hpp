@@ -36,6 +36,7 @@ struct OrderNow {
   Money owed = {};
   Money withheld = {};           // from the proceeds of a resale
   bool is_charged_back = false;  // wholly or in part
+  bool is_at_counter = false;
 };
 
 struct MailDetails {
@@ -62,6 +63,7 @@ struct MailDetails {
   bool is_on_resale = false;      // a ticket that has come back
   std::string refunded = {};      // these two are those of `order`, with their currency
   std::string owed = {};
+  bool is_confirmed = false;  // the recipient's address
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

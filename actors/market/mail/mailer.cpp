@@ -130,8 +130,8 @@ Mailer::Step Mailer::run() {
     for (std::size_t left = draining_; left > 0; --left) drain().start(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
     // Only a backlog is read again at once, so that the mails of a sale share their reads.
-    if (is_stopping_ ||
-        (allowed > 0 && found.value_or(0) >= mails_per_round && failures_in_a_row_ == 0))
+    if (is_stopping_ || (allowed > 0 && (found.value_or(0) >= mails_per_round || !due_.empty()) &&
+                         failures_in_a_row_ == 0))
       continue;
     // A sender that backed off without having had its turn would lose that turn.
     const unsigned doublings = allowed > 0 ? std::min(failures_in_a_row_ / 2, 8U) : 0;
@@ -202,8 +202,10 @@ Task<std::size_t> Mailer::refill() {
   co_return page.rows.size();
 }
 
+// Mail that was queued during the round may be somebody's tickets, so bulk mail yields to it.
 Mailer::Step Mailer::drain() {
-  while (!due_.empty() && !is_stopping_) {
+  for (bool is_first = true; !due_.empty() && !is_stopping_; is_first = false) {
+    if (!is_first && has_new_mail_ && due_.front().state.request.is_bulk) break;
     const MailRow mail = std::move(due_.front());
     due_.pop_front();
     if (!shards_.still_has(mail.id.slot()) || unrecorded_.contains(mail.id)) continue;
@@ -279,8 +281,15 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   const auto address = smtp_address(email);
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const Email name = mail.state.address ? Email{mailbox_name(email)} : recipient->name;
-  const bool is_confirmed = recipient->account.confirmed && name == recipient->name;
-  const BudgetedMail budgeted{name.text, is_confirmed, request.kind};
+  const bool is_own_address = name == recipient->name;
+  if (request.kind == MailKind::order_claimed && is_own_address && recipient->account.is_proved)
+    co_return finished(MailOutcome::obsolete);
+  // Tickets that a guest has just paid for are never held back, whatever others have caused.
+  const bool is_paid_for = request.kind == MailKind::confirmation && !request.is_repeat &&
+                           request.amount > Money{} && !facts.order.is_at_counter;
+  const BudgetedMail budgeted{name.text,
+                              (recipient->account.confirmed && is_own_address) || is_paid_for,
+                              request.kind, request.is_repeat.has_value()};
   const bool is_allowed = co_await on_loop(MailLimits::take(call_, budgeted));
   if (!is_allowed) co_return limited(request.kind);
 
@@ -315,6 +324,9 @@ std::string Mailer::token_for(const MailRow& mail, const Recipient& recipient) c
     return invitation_token(options_.link_key, {request.to, request.about});
   if (request.kind == MailKind::gift)
     return signed_id(options_.link_key, TokenKind::gift, OrderId::parse(request.about).value());
+  if (request.kind == MailKind::sign_in_link)
+    return link_token(options_.link_key, request.kind,
+                      {{}, mail.id.hex(), mail.state.address.value_or("")}, request.until);
   AccountLink link = link_for(recipient.account);
   if (request.kind == MailKind::change_address) {
     // As the account was at the request, so that a new password also stops a mail that still waits.
@@ -339,6 +351,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.organisation = recipient.organisation;
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.has_lost_account = recipient.is_lost && !order_of_guest(request.to);
+  details.is_confirmed = account.confirmed;
   details.overtaken = facts.overtaken;
   details.is_on_resale = facts.is_on_resale;
   details.order = facts.order;

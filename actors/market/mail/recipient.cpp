@@ -135,6 +135,11 @@ Task<std::string> address_for(Invocation call, MailKind kind, UserId user) {
 }  // namespace recipients
 
 Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional<OrderId> order) {
+  if (request.kind == MailKind::sign_in_link) {
+    Recipient anybody;
+    anybody.account.language = request.language.as_optional();
+    co_return anybody;
+  }
   if (!recipients::goes_to_seller(request.kind))
     co_return co_await recipients::user_for(call, std::move(request), order);
   const auto seller = co_await attempt(call.market.organisations.get(request.to, call.deadline()));

@@ -62,13 +62,17 @@ MailError read_smtp_refusal(std::string_view command, std::string_view reply,
   };
 
   const bool is_rcpt = command == "RCPT";
-  const bool may_blame_us = status.starts_with("5.7.") ||
-                            mentions(text, {"sender", "sending", "relay", "quota", "limit",
-                                            "exceeded", " rate ", "helo", "host", "auth", "your "});
+  const bool may_blame_us =
+      status.starts_with("5.7.") ||
+      mentions(text, {"sender",      "sending", "relay",  "quota",      "limit",     "exceeded",
+                      " rate ",      "helo",    "host",   "auth",       "your ",     "spf",
+                      "dkim",        "dmarc",   "dns",    "ptr",        "reverse",   " from ",
+                      "return-path", "spam",    "policy", "reputation", "blacklist", "blocklist"});
   const bool has_no_mailbox =
       has_status({"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"}) ||
-      (is_rcpt && mentions(text, {"unknown", "no such", "not exist", "not found", "invalid",
-                                  "mailbox unavailable"}));
+      (is_rcpt && mentions(text, {"user", "recipient", "mailbox", "address", "account"}) &&
+       mentions(text, {"unknown", "no such", "not exist", "not found", "invalid",
+                       "mailbox unavailable"}));
   const bool is_permanent =
       text.starts_with('5') && (is_rcpt || command == "DATA") && has_no_mailbox && !may_blame_us;
   const bool is_mailbox_full = has_status({"4.2.2", "5.2.2"});

@@ -43,6 +43,12 @@ Answered<Principal> in_role(Principal caller, const Organisation::State& organis
 }  // namespace
 }  // namespace membership
 
+Task<> require_second_factor(Invocation call) {
+  const auto account = co_await call.market.accounts.account_of(call.user());
+  if (!account.state.second_factor) co_return rejected_as(Rejection::second_factor_missing);
+  co_return {};
+}
+
 Task<Principal> caller_at(Invocation call, UserId seller) {
   Principal& caller = call.caller;
   if (!caller.user || caller.user == seller) co_return caller;
@@ -50,6 +56,7 @@ Task<Principal> caller_at(Invocation call, UserId seller) {
   const auto record = co_await membership::record_of(call, std::move(seller));
   const Organisation::Member* member = record ? record->member(*caller.user) : nullptr;
   if (!member) co_return caller;
+  if (record->needs_second_factor) co_await require_second_factor(call);
   co_return membership::in_role(caller, *record, member->role);
 }
 

@@ -10,7 +10,12 @@
 
 namespace usher {
 
-// The caller, with the role that they have at this seller, if any.
+// Rejected as second_factor_missing unless the caller's account has one. Every session of such an
+// account began with a code.
+Task<> require_second_factor(Invocation call);
+
+// The caller, with the role that they have at this seller, if any. A member is rejected if the
+// organisation is blocked, or requires a second factor that the member lacks.
 Task<Principal> caller_at(Invocation call, UserId seller);
 // Likewise, if may() then allows the action. A member is rejected as role_forbids, or as
 // organisation_blocked, and anybody else as not_owner.

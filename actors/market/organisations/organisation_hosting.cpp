@@ -7,6 +7,52 @@
 
 namespace usher {
 
+namespace owner_notices {
+namespace {
+
+// `before` is the organisation before the event's batch.
+std::optional<OwnerNotice> notice_of(const Organisation::State& before,
+                                     const Organisation::Event& event) {
+  using What = OwnerNotice::What;
+  const UserId& seller = before.seller;
+  if (const auto* invited = std::get_if<Organisation::Invited>(&event))
+    return OwnerNotice{seller, What::invited, invited->invitation.role};
+  if (const auto* added = std::get_if<Organisation::KeyAdded>(&event))
+    return OwnerNotice{seller, What::key_added, added->key.role};
+  if (std::holds_alternative<Organisation::MemberRemoved>(event))
+    return OwnerNotice{seller, What::removed};
+  if (const auto* set = std::get_if<Organisation::RequirementSet>(&event);
+      set && !set->needs_second_factor)
+    return OwnerNotice{seller, What::second_factor_optional};
+  const auto* set = std::get_if<Organisation::MemberSet>(&event);
+  if (!set) return std::nullopt;
+  const Organisation::Member* known = before.member(set->member.user);
+  if (known && known->role == set->member.role) return std::nullopt;
+  return OwnerNotice{seller, known ? What::role_changed : What::joined, set->member.role};
+}
+
+void tell_owners(MailBatch& mail, const Organisation::State& before,
+                 const std::vector<Organisation::Event>& events, const Organisation::State& after) {
+  for (const Organisation::Member& owner : before.members) {
+    if (owner.role != MemberRole::owner) continue;
+    MailRequest request{
+        .kind = MailKind::organisation_notice, .to = owner.user, .title = after.name};
+    const Organisation::Member* still = after.member(owner.user);
+    if (!still || still->role != MemberRole::owner) {
+      request.notice = OwnerNotice{after.seller, OwnerNotice::What::ownership_ended};
+      mail.add(request);
+      continue;
+    }
+    for (const Organisation::Event& event : events) {
+      request.notice = notice_of(before, event);
+      if (request.notice) mail.add(request);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace owner_notices
+
 std::vector<ViewRow> Hosted<Organisation>::rows(const OrganisationId& id,
                                                 const Organisation::State& state) {
   const auto bytes = id.by_time();
@@ -19,7 +65,7 @@ std::vector<ViewRow> Hosted<Organisation>::rows(const OrganisationId& id,
 }
 
 void Hosted<Organisation>::attach(const AttachContext& context, const OrganisationId&,
-                                  const Organisation::State*,
+                                  const Organisation::State* before,
                                   const std::vector<Organisation::Event>& events,
                                   const Organisation::State& after, Derived& out) {
   MailBatch mail{context, out};
@@ -30,6 +76,8 @@ void Hosted<Organisation>::attach(const AttachContext& context, const Organisati
                 .about = invited->invitation.id.hex(),
                 .title = after.name,
                 .until = invited->invitation.until});
+  if (before && !after.standing.is_dissolved)
+    owner_notices::tell_owners(mail, *before, events, after);
 }
 
 void Hosted<Organisation>::explain(Refusal& refusal, const Organisation::State*,

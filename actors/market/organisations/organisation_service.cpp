@@ -47,7 +47,8 @@ OrganisationService::OrganisationService(RemoteQueries& queries) : queries_(quer
 
 Task<Seen<Organisation>> OrganisationService::ask(UserId seller, Organisation::Command command,
                                                   AskOptions options) const {
-  if (!all_nodes_read_release_0_4()) return answered<Seen<Organisation>>(awaits_upgrade());
+  if (!all_nodes_read_release_0_4() || !all_nodes_read(command))
+    return answered<Seen<Organisation>>(awaits_upgrade());
   const auto id = organisation_query::id_of(seller);
   if (!id) return answered<Seen<Organisation>>(rejected_as(Rejection::not_found));
   return ask_aggregate<Organisation>(queries_.door(), *id, std::move(command), options);

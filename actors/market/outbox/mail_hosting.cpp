@@ -15,7 +15,7 @@ std::vector<ViewRow> Hosted<Mail>::rows(const MailId& id, const Mail::State& mai
     put(key.sorted_i64(*mail.failed_at), id);
     rows.push_back({View::failed_mail, key.take()});
   } else if (!mail.outcome) {
-    put(key.raw(outbox_lane(is_urgent(mail.request.kind))).sorted_i64(mail.due), id);
+    put(key.raw(outbox_lane(lane_of(mail.request))).sorted_i64(mail.due), id);
     rows.push_back({View::outbox, key.take()});
   }
   return rows;

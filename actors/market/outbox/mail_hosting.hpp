@@ -10,7 +10,9 @@
 
 namespace usher {
 
-[[nodiscard]] inline std::string outbox_lane(bool urgent) { return urgent ? "0" : "1"; }
+[[nodiscard]] inline std::string outbox_lane(MailLane lane) {
+  return std::to_string(static_cast<int>(lane));
+}
 
 template <>
 struct Hosted<Mail> : HostedPlainly<Mail> {

@@ -1,6 +1,7 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <numeric>
 #include <set>
@@ -18,8 +19,8 @@ namespace usher {
 namespace outbox_query {
 namespace {
 
-RowQuery rows_in_lane(bool urgent) {
-  return {static_cast<std::uint8_t>(View::outbox), outbox_lane(urgent), {}};
+RowQuery rows_in(MailLane lane) {
+  return {static_cast<std::uint8_t>(View::outbox), outbox_lane(lane), {}};
 }
 
 struct OutboxLane {
@@ -28,11 +29,32 @@ struct OutboxLane {
   bool urgent = false;
   std::uint64_t limit = 0;
 
+  [[nodiscard]] RowQuery rows() const {
+    return rows_in(urgent ? MailLane::urgent : MailLane::ordinary);
+  }
   ListPlan plan(const Runtime& runtime) const {
     return ListPlan{runtime.lists, "mail", limit}.partial_if(true);
   }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    return read_view_page<Mail, Item>(runtime.journal, rows_in_lane(urgent), {limit, {}}, scan);
+    return read_view_page<Mail, Item>(runtime.journal, rows(), {limit, {}}, scan);
+  }
+};
+
+// The same for the lanes that a node of release 0.4.0 does not have.
+struct LaterLane {
+  static constexpr QueryId id = QueryNumber::later_outbox_lane;
+  using Item = MailRow;
+  bool is_bulk = false;
+  std::uint64_t limit = 0;
+
+  [[nodiscard]] RowQuery rows() const {
+    return rows_in(is_bulk ? MailLane::bulk : MailLane::links);
+  }
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return ListPlan{runtime.lists, "mail", limit}.partial_if(true);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    return read_view_page<Mail, Item>(runtime.journal, rows(), {limit, {}}, scan);
   }
 };
 
@@ -109,10 +131,11 @@ struct OutboxSizes {
 };
 
 // The shards of the lane's first rows, by this node's own replicas.
-Task<ShardSet> shards_with_mail(Door& door, OutboxLane lane, ShardSet shards) {
+template <class Lane>
+Task<ShardSet> shards_with_mail(Door& door, Lane lane, ShardSet shards) {
   const auto read = [&journal = door.runtime().journal, lane,
                      shards = std::move(shards)]() -> Answered<ShardSet> {
-    RowQuery query = rows_in_lane(lane.urgent);
+    RowQuery query = lane.rows();
     query.shards = &shards;
     const auto rows = journal.read_rows(query, lane.limit);
     if (!rows) return failed_with(Failure::unavailable);
@@ -127,7 +150,8 @@ Task<ShardSet> shards_with_mail(Door& door, OutboxLane lane, ShardSet shards) {
 
 // A list confirms the leadership of each shard that it reads. A leader has all mail of its shards,
 // so it first leaves out those without any.
-Task<Page<MailRow>> read_lane(RemoteQueries& queries, OutboxLane lane, ShardSet shards) {
+template <class Lane>
+Task<Page<MailRow>> read_lane(RemoteQueries& queries, Lane lane, ShardSet shards) {
   const Runtime& runtime = queries.runtime();
   const auto leads = [&runtime](ShardNumber shard) { return runtime.epochs[shard] != 0; };
   if (!shards.empty() && std::ranges::all_of(shards, leads)) {
@@ -141,8 +165,9 @@ Task<Page<MailRow>> read_lane(RemoteQueries& queries, OutboxLane lane, ShardSet 
 }  // namespace outbox_query
 
 MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
-  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes, outbox_query::FailedMail,
-               outbox_query::TicketMail, outbox_query::OrderMail>(queries, queries.runtime());
+  define_lists<outbox_query::OutboxLane, outbox_query::LaterLane, outbox_query::OutboxSizes,
+               outbox_query::FailedMail, outbox_query::TicketMail, outbox_query::OrderMail>(
+      queries, queries.runtime());
 }
 
 Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions options) const {
@@ -159,9 +184,18 @@ Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions op
 
 Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-  const auto urgent = co_await outbox_query::read_lane(queries_, {true, limit}, shards);
-  auto page = co_await outbox_query::read_lane(queries_, {false, limit}, shards);
-  page.rows.insert(page.rows.begin(), urgent.rows.begin(), urgent.rows.end());
+  using outbox_query::OutboxLane, outbox_query::LaterLane, outbox_query::read_lane;
+  auto page = co_await read_lane(queries_, OutboxLane{true, limit}, shards);
+  auto ordinary = co_await read_lane(queries_, OutboxLane{false, limit}, shards);
+  Page<MailRow> links, bulk;
+  if (all_nodes_read_release_0_5()) {
+    links = co_await read_lane(queries_, LaterLane{false, limit}, shards);
+    bulk = co_await read_lane(queries_, LaterLane{true, limit}, shards);
+  }
+  for (std::size_t i = 0; i < limit; ++i)
+    for (Page<MailRow>* lane : {&ordinary, &links})
+      if (i < lane->rows.size()) page.rows.push_back(std::move(lane->rows[i]));
+  std::ranges::move(bulk.rows, std::back_inserter(page.rows));
   co_return page;
 }
 

@@ -22,7 +22,8 @@ class MailOutbox {
   explicit MailOutbox(RemoteQueries& queries);
 
   Task<Seen<Mail>> ask(MailId id, Mail::Command command, AskOptions options) const;
-  // Up to `limit` urgent mails and then up to `limit` others, each by due time.
+  // Up to `limit` of each lane, by due time: the urgent mail, then ordinary mail and sign-in links
+  // in turn, and then the bulk.
   Task<Page<MailRow>> next(std::size_t limit, ShardSet shards = {}) const;
   // What was refused or has expired, newest first. Empty below cluster version 13.
   Task<Page<MailRow>> failed(PageRequest page) const;

@@ -61,8 +61,8 @@ struct PlaceOrder {
     ShowOrderRequest& wanted = request.wanted;
     bool has_room = false;
     if (wanted.queue_token) {
-      const auto admitted =
-          co_await attempt(market.rooms.require_admission(call, wanted.show, *wanted.queue_token));
+      const auto admitted = co_await attempt(market.rooms.require_admission(
+          as_queued(call, wanted.queued_as), wanted.show, *wanted.queue_token));
       if (!admitted && is(admitted.error(), Rejection::waiting_room) && wanted.key)
         co_return co_await earlier_order_or(call, *wanted.key, admitted.error());
       if (!admitted) co_return tl::unexpected{admitted.error()};
@@ -83,7 +83,8 @@ struct PlaceOrder {
       hold.is_confirmed = true;
       placed = co_await attempt(allocate(call, wanted.show, std::move(hold), wanted.code));
     }
-    if (placed && has_room) market.rooms.note_order_placed(call, wanted.show);
+    if (placed && has_room)
+      market.rooms.note_order_placed(as_queued(call, wanted.queued_as), wanted.show);
     co_return placed;
   }
 };
@@ -115,6 +116,7 @@ struct Pay {
         co_return rejected_as(Rejection::too_many_declines);
     }
     Order::StartPayment start{wanted.payment, call.user(), std::move(wanted.token)};
+    if (wanted.has_proof) start.has_proof = true;
     call.step_ms = request.wait_ms;
     auto order = co_await market.orders.pay(wanted.order, std::move(start), call.ask_options());
     co_return PaymentReply{wanted.payment, std::move(order)};

@@ -18,7 +18,13 @@ struct ShowOrderRequest {
   std::optional<OnceKey> key;
   std::optional<FoundCode> code;
   std::optional<std::string> queue_token = {};  // nullopt: it needs no admission
+  std::optional<UserId> queued_as = {};
 };
+// The same call by the visitor whose place in the queue the caller uses, if there is one.
+[[nodiscard]] inline Invocation as_queued(Invocation call, const std::optional<UserId>& visitor) {
+  if (visitor) call.caller = *visitor;
+  return call;
+}
 struct ShowOrder {
   OrderId id;
   Seen<Order> order;
@@ -36,6 +42,7 @@ struct PaymentRequest {
   std::optional<ShopFileId> terms;
   std::optional<OnceKey> key;
   bool must_be_known = false;  // a new payment is rejected as too_many_declines
+  bool has_proof = false;      // see OrderCounting
 };
 struct PaymentReply {
   PaymentId payment;

@@ -55,6 +55,11 @@ Task<PlacedOrder> as_placed_order(Task<ShowOrder> placing) {
   co_return PlacedOrder{result.id, std::move(result.order)};
 }
 
+// Empty if the account counts only on its own. Without mail it could not leave its network's pool.
+UserId account_pool(const ShopRules& rules, const CallerStanding& standing) {
+  return standing.is_unproved() && !rules.can_prove ? UserId{} : standing.pool;
+}
+
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   const ShowId show = checkout.wanted.show_id();
   const bool queues =
@@ -66,6 +71,15 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
                            std::move(checkout.code)};
   request.hold.guest = std::move(checkout.guest);
   request.hold.terms = checkout.terms;
+  if (const CallerStanding& standing = checkout.standing;
+      standing.kind != CallerStanding::Kind::unjudged) {
+    request.hold.counting =
+        OrderCounting{request.hold.guest ? UserId{} : account_pool(call.market.rules, standing),
+                      request.hold.guest ? standing.payer : UserId{},
+                      standing.is_unproved() && call.market.rules.can_prove};
+    if (!checkout.ties.empty()) request.hold.ties = std::move(checkout.ties);
+  }
+  request.queued_as = std::move(checkout.queued_as);
   if (queues) request.queue_token = std::move(checkout.queue_token);
   return as_placed_order(order_at_leader(std::move(call), std::move(request)));
 }
@@ -96,20 +110,54 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
   co_return PlacedOrder{id, *std::move(reserved)};
 }
 
+// A guest has one allowance. An account has its own, and that of its pool.
+Task<> require_allowances(Invocation call, WantedHold wanted, bool is_guest) {
+  if (wanted.pool) co_await call.market.holds.require_room(call, wanted);
+  if (is_guest) co_return {};
+  wanted.pool.reset();
+  wanted.is_network = false;
+  co_return co_await call.market.holds.require_room(call, wanted);
+}
+
+WantedHold hold_of(const ShopRules& rules, const Checkout& checkout) {
+  WantedHold wanted{checkout.wanted.show_id().slot(), checkout.wanted.places(), checkout.hold_ms};
+  const UserId pool =
+      checkout.guest ? checkout.guest->guest.network : account_pool(rules, checkout.standing);
+  if (!pool.text.empty()) wanted.pool = pool;
+  wanted.is_network = wanted.pool && !checkout.standing.is_proved();
+  return wanted;
+}
+
+// Whoever has paid before leaves the network's pool when that is used up.
+Task<bool> leave_pool(Invocation call, Checkout& checkout) {
+  if (!checkout.standing.is_unproved()) co_return false;
+  const auto has_paid = co_await attempt(call.market.holds.has_paid(checkout.standing.payer));
+  if (!has_paid.value_or(false)) co_return false;
+  checkout.standing.kind = CallerStanding::Kind::proved;
+  checkout.standing.pool = {};
+  if (checkout.guest) checkout.guest->guest.network = checkout.standing.payer;
+  co_return true;
+}
+
 // Concurrent orders for different shows all pass the first check, so it is repeated afterwards.
 Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
-  const auto network = checkout.guest ? std::optional{checkout.guest->guest.network} : std::nullopt;
-  WantedHold wanted{checkout.wanted.show_id().slot(), checkout.wanted.places(), checkout.hold_ms,
-                    network};
-  const auto room = co_await attempt(call.market.holds.require_room(call, wanted));
+  const bool is_guest = checkout.guest.has_value();
+  if (is_guest && call.market.rules.guest_places_max == 0) checkout.standing = {};
+  WantedHold wanted = hold_of(call.market.rules, checkout);
+  auto room = co_await attempt(require_allowances(call, wanted, is_guest));
+  if (!room && std::holds_alternative<Rejection>(room.error().why) && wanted.is_network) {
+    const bool has_left = co_await leave_pool(call, checkout);
+    wanted = hold_of(call.market.rules, checkout);
+    if (has_left) room = co_await attempt(require_allowances(call, wanted, is_guest));
+  }
   if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
     co_return co_await as_placed_order(earlier_order_or(call, *checkout.once.key, room.error()));
   if (!room) co_return tl::unexpected{room.error()};
   auto placed = co_await hold_places(call, std::move(checkout));
   wanted.is_placed = true;
-  const auto within = co_await attempt(call.market.holds.require_room(call, wanted));
+  const auto within = co_await attempt(require_allowances(call, wanted, is_guest));
   if (within || !is(within.error(), Rejection::too_many_unpaid_places)) co_return placed;
-  const Order::Command cancel = Order::Cancel{network ? guest_of(placed.id) : call.user()};
+  const Order::Command cancel = Order::Cancel{is_guest ? guest_of(placed.id) : call.user()};
   const auto cancelled =
       co_await attempt(call.market.orders.ask(placed.id, cancel, call.ask_options()));
   if (cancelled) co_return tl::unexpected{within.error()};
@@ -132,7 +180,7 @@ Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, 
 }
 
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
-  if (!checkout.guest && !HoldLimits::are_on(call.market.rules))
+  if (!checkout.guest && !checkout.standing.is_unproved() && !HoldLimits::are_on(call.market.rules))
     return hold_places(call, std::move(checkout));
   return hold_within_limits(call, std::move(checkout));
 }
@@ -152,15 +200,41 @@ Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter 
   co_return co_await as_placed_order(order_at_leader(call, std::move(request)));
 }
 
-Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
-                                        std::uint64_t quantity, std::string queue_token) {
+Task<RoomVisit> visit_room(Invocation call, ShowId show, WaitingRoom::Action action,
+                           std::string queue_token, CallerStanding standing) {
   Market& market = call.market;
-  co_await market.rooms.require_admission(call, show, std::move(queue_token));
+  const bool joins_unproved = action == WaitingRoom::Action::join && standing.is_unproved();
+  if (joins_unproved && !is_visitor(call.user())) {
+    const auto summary = co_await show_summary(call, show);
+    if (summary.needs_account && summary.was_published)
+      co_return rejected_as(Rejection::account_required);
+  }
+  auto visited = co_await market.rooms.visit(call, show, action, queue_token, standing);
+  if (!joins_unproved || !visited.room || !visited.room->is_on_standby) co_return visited;
+  const auto has_paid = co_await attempt(market.holds.has_paid(standing.payer));
+  if (!has_paid.value_or(false)) co_return visited;
+  const CallerStanding own{CallerStanding::Kind::proved, standing.payer, standing.payer};
+  co_return co_await market.rooms.visit(call, show, action, queue_token, own);
+}
+
+Task<Seen<Allocator>> join_waiting_list(Invocation call, WantedPlace wanted) {
+  Market& market = call.market;
+  const ShowId show = wanted.show;
+  const std::uint64_t quantity = wanted.quantity;
+  const Invocation in_queue = as_queued(call, wanted.queued_as);
+  co_await market.rooms.require_admission(in_queue, show, std::move(wanted.queue_token));
+  if (wanted.standing.is_unproved() && market.rules.can_prove) {
+    const bool has_paid = co_await market.holds.has_paid(call.user());
+    if (!has_paid)
+      co_return rejected_as(Rejection::address_unconfirmed,
+                            phrase("Confirm your e-mail address to join the waiting list"));
+  }
   const auto summary = co_await show_summary(call, show);
   if (summary.needs_account) co_await require_confirmed(call);
   co_await market.holds.require_room_to_wait(call, show, quantity);
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
-  Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
+  Allocator::Command join =
+      Allocator::JoinList{id, call.user(), std::move(wanted.category), quantity};
   auto joined = co_await market.allocation.allocate(show, std::move(join), call.deadline());
   // Concurrent requests for different shows all pass the first check, so it is repeated.
   if (joined.state->place.position != 0) {
@@ -173,11 +247,12 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
       if (!left->state->place.offer) co_return tl::unexpected{within.error()};
     }
   }
-  market.rooms.note_order_placed(call, show);
+  market.rooms.note_order_placed(in_queue, show);
   co_return joined;
 }
 
-Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key) {
+static Task<PaymentResult> pay_within_limits(Invocation call, PaymentAttempt wanted,
+                                             std::optional<OnceKey> key, bool has_proof) {
   Market& market = call.market;
   // A second turn follows only if the key names an earlier payment.
   for (;; key.reset()) {
@@ -186,21 +261,58 @@ Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::option
     if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
       co_return tl::unexpected{allowed.error()};
     PaymentRequest request{
-        wanted.order, wanted.payment, wanted.token, wanted.terms, key, /*must_be_known=*/!allowed};
+        wanted.order, wanted.payment, wanted.token, wanted.terms, key, /*must_be_known=*/!allowed,
+        has_proof};
     const auto paid = co_await attempt(pay_at_leader(call, std::move(request), wanted.wait_ms));
     if (allowed)
       market.declines.end_attempt(
           wanted.payment, call.user(),
           paid.map([](const PaymentReply& reply) { return reply.order.value_or(Seen<Order>{}); }),
           market.now());
-    if (!paid && !allowed && is(paid.error(), Rejection::too_many_declines)) {
-      market.declines.note_refusal();
+    if (!paid && !allowed && is(paid.error(), Rejection::too_many_declines))
       co_return tl::unexpected{allowed.error()};
-    }
     if (!paid) co_return tl::unexpected{paid.error()};
     if (paid->order) co_return PaymentResult{paid->payment, *paid->order};
     wanted.payment = paid->payment;
   }
+}
+
+// The account or the session that has paid before, or else empty.
+static Task<UserId> earlier_payer(Invocation call, OrderId id) {
+  const auto order = co_await read_own_order(call, id);
+  UserId payer = call.user();
+  if (order_of_guest(payer)) {
+    const auto& show = order.state->show;
+    if (!show || !show->counting) co_return UserId{};
+    payer = show->counting->visitor;
+  }
+  const bool has_paid = co_await call.market.holds.has_paid(payer);
+  co_return has_paid ? payer : UserId{};
+}
+
+Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key) {
+  const CallerStanding standing = wanted.standing;
+  if (standing.is_proved()) wanted.address = standing.pool.text;
+  // One mailbox must not complete the free orders of many addresses.
+  const bool has_proof = standing.is_proved() && !order_of_guest(call.user());
+  auto paid = co_await attempt(pay_within_limits(call, wanted, key, has_proof));
+  const auto is_refused_as = [&paid](Rejection why) { return !paid && is(paid.error(), why); };
+  const bool lacks_proof = is_refused_as(Rejection::address_unconfirmed);
+  if (lacks_proof && !(call.market.rules.counts_by_proof && call.market.rules.can_prove)) {
+    paid =
+        co_await attempt(pay_within_limits(call, wanted, key, true));  // the settings have changed
+  } else if (lacks_proof ||
+             (standing.is_unproved() && is_refused_as(Rejection::too_many_declines))) {
+    const auto payer = co_await attempt(earlier_payer(call, wanted.order));
+    wanted.address = payer.value_or(UserId{}).text;
+    if (!wanted.address.empty())
+      paid = co_await attempt(pay_within_limits(call, wanted, key, true));
+  }
+  if (is_refused_as(Rejection::too_many_declines)) call.market.declines.note_refusal();
+  if (is_refused_as(Rejection::address_unconfirmed))
+    set_message(paid.error(),
+                phrase("Open the link that we have mailed you to get these free tickets"));
+  co_return paid;
 }
 
 Task<> require_terms(Invocation call, ShopFileId terms) {

@@ -8,9 +8,11 @@
 
 #include "actors/market/codes/code_uses.hpp"
 #include "actors/market/core/once.hpp"
+#include "actors/market/core/standing.hpp"
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 
 namespace usher {
 
@@ -52,6 +54,9 @@ struct Checkout {
   // For a show's places. The caller is then a visitor, and the order's buyer is a guest.
   std::optional<GuestDetails> guest = {};
   std::optional<ShopFileId> terms = {};  // for a show's places; see require_terms()
+  CallerStanding standing = {};
+  std::vector<std::uint64_t> ties = {};  // see Allocator::Hold
+  std::optional<UserId> queued_as = {};  // the visitor whose turn an account uses
 };
 
 struct PlacedOrder {
@@ -65,9 +70,21 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
 // For a member who may sell at the counter. The buyer is a guest. `once` and `code` are used as in
 // place_order.
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter);
-// Needs admission too, so that the list is no way past the waiting room.
-Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
-                                        std::uint64_t quantity, std::string queue_token);
+
+struct WantedPlace {
+  ShowId show;
+  std::string category;
+  std::uint64_t quantity = 1;
+  std::string queue_token = {};
+  CallerStanding standing = {};
+  std::optional<UserId> queued_as = {};
+};
+// Needs admission too, so that the list is no way past the waiting room. An offer holds places for
+// a long time, so an unproved account cannot join.
+Task<Seen<Allocator>> join_waiting_list(Invocation call, WantedPlace wanted);
+// WaitingRooms::visit for a caller of this standing.
+Task<RoomVisit> visit_room(Invocation call, ShowId show, WaitingRoom::Action action,
+                           std::string queue_token, CallerStanding standing);
 
 struct PaymentAttempt {
   OrderId order;
@@ -76,6 +93,7 @@ struct PaymentAttempt {
   std::string address;     // of the client, for the decline limits
   DurationMs wait_ms = 0;  // for the gateway
   std::optional<ShopFileId> terms = {};
+  CallerStanding standing = {};
 };
 
 struct PaymentResult {
@@ -83,6 +101,7 @@ struct PaymentResult {
   Seen<Order> order;
 };
 // OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
+// A free order that awaits proof is rejected as address_unconfirmed.
 // A repeat under the client's key gets the payment of the first request, not `wanted.payment`.
 Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key);
 

@@ -47,12 +47,12 @@ struct RecentHolds {
   using Item = UnpaidOrder;
   UserId buyer;
   TimeMs since = 0;
-  bool is_network = false;  // of guests
+  bool is_pool = false;
 
   [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return plan_for(runtime, buyer); }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{
-        static_cast<std::uint8_t>(is_network ? View::orders_by_network : View::orders_by_buyer),
+        static_cast<std::uint8_t>(is_pool ? View::orders_by_pool : View::orders_by_buyer),
         owner_prefix(buyer),
         {},
         Direction::descending};
@@ -69,6 +69,28 @@ struct RecentHolds {
             runtime.journal, query, [&] { return is_past; }, take, scan))
       return failed_with(Failure::unavailable);
     return page;
+  }
+};
+
+struct PaidOrder {
+  static constexpr QueryId id = QueryNumber::paid_order;
+  using Item = OrderRow;
+  UserId payer;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return ListPlan{runtime.lists, "buyer " + payer.text, 1, keys_descending}.partial_if(true);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const View view = is_visitor(payer) ? View::orders_by_pool : View::orders_by_buyer;
+    const RowQuery query{
+        static_cast<std::uint8_t>(view), owner_prefix(payer), {}, Direction::descending};
+    return read_view_page<Order, Item>(
+        runtime.journal, query, {1, {}}, scan, [] { return false; },
+        [](const OrderRow& row) {
+          const Order::State& order = row.state;
+          return order.status == Order::Status::complete && order.total() > Money{} &&
+                 order.returns.size() < order.places();
+        });
   }
 };
 
@@ -133,6 +155,13 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
 Phrase message_to_guest(const ShopRules& rules, std::uint64_t places) {
   if (rules.unpaid_places_max != 0 && places > rules.unpaid_places_max)
     return message_of(too_many_unpaid(rules.unpaid_places_max, 0).value());
+  if (rules.counts_by_proof && rules.can_prove)
+    return places > rules.guest_places_max
+               ? phrase("Confirm your e-mail address to order more than {0} tickets",
+                        rules.guest_places_max)
+               : phrase(
+                     "There are many unpaid orders from your network. Confirm your e-mail address "
+                     "to order");
   if (places > rules.guest_places_max)
     return phrase("A guest can order at most {0} tickets. Sign in to order more",
                   rules.guest_places_max);
@@ -159,7 +188,8 @@ struct HoldLimits::CountAtHome {
 
 HoldLimits::HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLimit& counts)
     : queries_(queries), counts_(counts) {
-  define_lists<hold_query::RecentHolds, hold_query::OpenWishes>(queries, queries.runtime());
+  define_lists<hold_query::RecentHolds, hold_query::OpenWishes, hold_query::PaidOrder>(
+      queries, queries.runtime());
   calls.define<CountAtHome>();
 }
 
@@ -173,7 +203,7 @@ Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules
                                                 WantedHold wanted) const {
   const Runtime& runtime = queries_.runtime();
   const CountAtHome request{
-      {HolderKey::of(wanted.network.value_or(call.user())),
+      {HolderKey::of(wanted.pool.value_or(call.user())),
        HoldCount::in(runtime.shards.shard_of(wanted.slot), 1, wanted.places)}};
   const auto answer = co_await attempt(at_leader(std::move(call), request));
   const std::optional<HoldCount> sum = answer.value_or(std::nullopt);
@@ -189,10 +219,13 @@ Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules
 Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   constexpr std::size_t buyers_per_network = 4;
   ShopRules rules = call.market.rules;
-  if (wanted.network) {
+  if (wanted.is_network) {
     if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
     if (rules.guest_places_max == 0)
-      co_return rejected_as(Rejection::account_required, phrase("Sign in to order from this shop"));
+      co_return rejected_as(Rejection::account_required,
+                            is_visitor(call.user())
+                                ? phrase("Sign in to order from this shop")
+                                : phrase("Confirm your e-mail address to order from this shop"));
     rules.unpaid_places_max = rules.guest_places_max;
     rules.repeated_holds_max *= buyers_per_network;
   }
@@ -200,14 +233,20 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   const auto shards = co_await count(call, rules, wanted);
   if (!shards) co_return {};
   const TimeMs now = call.market.now();
-  const hold_query::RecentHolds query{wanted.network.value_or(call.user()),
+  const hold_query::RecentHolds query{wanted.pool.value_or(call.user()),
                                       now - std::max(rules.repeat_window_ms, wanted.hold_ms),
-                                      wanted.network.has_value()};
+                                      wanted.pool.has_value()};
   const auto orders = co_await read_list(queries_, queries_.runtime(), query, *shards);
   auto room = hold_query::judge(rules, orders.rows, wanted.is_placed ? 0 : wanted.places, now);
-  if (!room && wanted.network)
+  if (!room && wanted.is_network)
     set_message(room.error(), hold_query::message_to_guest(call.market.rules, wanted.places));
   co_return room;
+}
+
+Task<bool> HoldLimits::has_paid(UserId payer) const {
+  const hold_query::PaidOrder query{std::move(payer)};
+  const auto found = co_await read_list(queries_, queries_.runtime(), query);
+  co_return !found.rows.empty();
 }
 
 Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const {

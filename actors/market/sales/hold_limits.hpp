@@ -19,8 +19,9 @@ struct WantedHold {
   Slot slot = 0;  // of the order
   std::uint64_t places = 0;
   DurationMs hold_ms = 0;
-  std::optional<UserId> network = {};  // its guests count together, in place of the caller
-  bool is_placed = false;              // the order is among those that the holder has now
+  std::optional<UserId> pool = {};  // whose orders count, in place of the caller's
+  bool is_network = false;          // the pool is shared, and has the limits of guests
+  bool is_placed = false;           // the order is among those that the holder has now
 };
 
 class HoldLimits {
@@ -35,6 +36,9 @@ class HoldLimits {
   // Whether the caller may wait for so many places of the show. An offer is never withheld, so the
   // caller's wishes for other shows count as held.
   Task<> require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const;
+  // Whether the account, or the guests' session with this hash, has paid for tickets that it still
+  // has. It asks every shard, so call it only for somebody who would otherwise be refused.
+  Task<bool> has_paid(UserId payer) const;
 
  private:
   struct CountAtHome;

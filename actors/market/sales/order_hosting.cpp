@@ -14,6 +14,7 @@
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/outbox.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 namespace {
@@ -241,12 +242,19 @@ void tell_of_money_taken_back(MailBatch& mail, const OrderId& id, const Order::S
   if (taken > Money{}) add(MailKind::payout_reversed, payment.books->payee, taken);
 }
 
-void tell_new_address(MailBatch& mail, const OrderId& id, const Order::State& order) {
+void tell_new_address(MailBatch& mail, const OrderId& id, const std::string& former,
+                      const Order::State& order) {
   const std::string& title = order.ticket.title;
+  MailRequest again{MailKind::confirmation, order.buyer,   id.hex(), title,
+                    order.total(),          order.places()};
+  again.is_repeat = true;
+  if (!former.empty() && mailbox_name(former) != mailbox_name(guests_address(order)) &&
+      keeps_a_ticket(order))
+    mail.add({MailKind::tickets_redirected, order.buyer, id.hex(), title}, former);
   if (order.is_called_off)
     mail.add(cancellation_notice(order));
   else if (keeps_a_ticket(order))
-    mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), order.places()});
+    mail.add(std::move(again));
 }
 
 void tell_holders(MailBatch& mail, const OrderId& id, const std::string& title,
@@ -331,7 +339,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     tell_of_money_taken_back(mail, id, *before, order, payment);
   if (before->captured_payment() && !guests_address(order).empty() &&
       guests_address(*before) != guests_address(order))
-    tell_new_address(mail, id, order);
+    tell_new_address(mail, id, guests_address(*before), order);
   if (before->buyer != order.buyer && !guests_address(*before).empty())
     mail.add({MailKind::order_claimed, order.buyer, id.hex(), title}, guests_address(*before));
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});

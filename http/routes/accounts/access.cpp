@@ -4,11 +4,13 @@
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
+#include "actors/market/accounts/second_factors.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/users.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -76,7 +78,8 @@ JsonDocument as_credentials(const JsonValue& body, std::string_view field) {
 
 RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
                              std::string field, AccountRow account) {
-  if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
+  if (const auto wait_s = context.allowances[Allowance::sign_ins].refuse(
+          caller_key(context, request), context.market.now()))
     co_return tl::unexpected{too_many_requests(*wait_s)};
   const auto typed = validate_sign_in(as_credentials(body, field).root());
   if (!typed)
@@ -86,17 +89,73 @@ RouteTask<> require_password(Context& context, const Request& request, const Jso
                                            account.state.password_hash, *typed, field);
 }
 
+RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow account) {
+  constexpr std::size_t code_bytes_max = 64;
+  if (!account.state.second_factor) co_return {};
+  const std::string typed = body.as_text("secondFactor").value_or("").substr(0, code_bytes_max);
+  if (typed.empty()) {
+    Response asks = field_error(
+        code::second_factor_required,
+        phrase("Enter the code from your authenticator app, or a recovery code"), "secondFactor");
+    asks.status = 403;
+    co_return tl::unexpected{std::move(asks)};
+  }
+  co_return co_await use_second_factor(context.call_by({}), context.options.auth.key, account.id,
+                                       typed);
+}
+
+RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,
+                                std::string field, AccountRow account) {
+  constexpr DurationMs link_sign_in_ms = 15 * DurationMs{60'000};
+  if (account.state.has_password()) {
+    co_await require_password(context, request, body, std::move(field), account);
+  } else {
+    if (!has_session_of(context, request, account.state))
+      co_return tl::unexpected{not_authorized()};
+    co_await require_recent_sign_in(context, request, link_sign_in_ms);
+  }
+  co_return co_await require_code(context, body, std::move(account));
+}
+
+tl::expected<void, Response> require_recent_sign_in(const Context& context, const Request& request,
+                                                    DurationMs age_ms_max) {
+  const auto issued_s = context.claimed_session(request).value_or(Session{}).issued_s;
+  // The token has whole seconds.
+  if (issued_s && context.market.now() < (*issued_s + 1) * 1'000 + age_ms_max) return {};
+  return tl::unexpected{
+      error_response(403, code::recent_sign_in_required, phrase("Sign in again to do this"))};
+}
+
+bool has_session_of(const Context& context, const Request& request, const Account::State& account) {
+  const auto session = context.claimed_session(request);
+  return session && session->user == account.user && session->version >= account.session_version;
+}
+
 void write_account_fields(JsonWriter& json, const Account::State& account) {
   json.field("id", account.user.text);
   if (!account.closed) json.field("email", account.email);
   if (account.language) json.field("language", *account.language);
   json.field("confirmed", account.confirmed).field("blocked", account.blocked);
+  if (account.is_proved) json.field("proved", true);
+  if (account.is_proved && !account.has_password()) json.field("passwordless", true);
+  if (const auto& factor = account.second_factor)
+    json.key("secondFactor")
+        .begin_object()
+        .field("recoveryCodes", factor->recovery_digests.size())
+        .end_object();
   json.field("closed", account.closed).field("createdAt", iso_time(account.created_at));
 }
 
 Response mail_is_off() {
   return error_response(409, code::mail_disabled,
                         phrase("This shop sends no mail. Contact its operator"));
+}
+
+Response address_is_unproved() {
+  return error_response(
+      403, code::address_unconfirmed,
+      phrase(
+          "Confirm your e-mail address first. Ask for a sign-in link, and open it on this device"));
 }
 
 Response link_is_invalid() {

@@ -26,6 +26,19 @@ Task<Seen<Account>> update_account(Context& context, AccountRow account, Account
 // 400 or 429 unless the body's `field` is the account's password.
 RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
                              std::string field, AccountRow account);
+// If the account has a second factor: 400, 403 or 429 unless the body's `secondFactor` is one of
+// its codes, which is then used up.
+RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow account);
+// Both of these. An account without a password needs a recent sign-in instead.
+RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,
+                                std::string field, AccountRow account);
+// 403 unless the request's session began within `age_ms_max`.
+[[nodiscard]] tl::expected<void, Response> require_recent_sign_in(const Context& context,
+                                                                  const Request& request,
+                                                                  DurationMs age_ms_max);
+// Whether the request has a live session of this account.
+[[nodiscard]] bool has_session_of(const Context& context, const Request& request,
+                                  const Account::State& account);
 
 // The body's `field` in the form that the sign-up and sign-in validators take.
 [[nodiscard]] JsonDocument as_credentials(const JsonValue& body, std::string_view field);
@@ -42,5 +55,6 @@ RouteTask<> audit_operator(Context& context, const Request& request, AuditAction
 
 [[nodiscard]] Response mail_is_off();
 [[nodiscard]] Response link_is_invalid();
+[[nodiscard]] Response address_is_unproved();
 
 }  // namespace usher::http

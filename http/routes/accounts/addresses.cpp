@@ -12,6 +12,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/accounts/links.hpp"
 #include "http/routes/accounts/users.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
@@ -44,9 +45,9 @@ Reply request_change(Context& context, const Request& request, const JsonValue& 
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   if (!account.state.can_change_address())
     co_return problem(rejected_as(Rejection::address_not_changeable).value());
-  co_await require_password(context, request, body, "password", account);
-  if (const auto wait_s =
-          context.buyers_mails.refuse(account.state.user.text, context.steady_now()))
+  co_await require_credentials(context, request, body, "password", account);
+  if (const auto wait_s = context.allowances[Allowance::buyers_mails].refuse(
+          account.state.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
   const auto other = co_await attempt(account_by_address(context, email));
   if (other) co_return field_error(code::email_in_use, phrase("Email in use"), "email");
@@ -67,7 +68,7 @@ Reply complete_change(Context& context, const Request& request, const JsonValue&
   const bool is_done = account && account->state.email == link->new_address;
   if (!account || (!is_done && link->password_mark != link_for(account->state).password_mark))
     co_return link_is_invalid();
-  co_await require_password(context, request, body, "password", *account);
+  co_await require_credentials(context, request, body, "password", *account);
   if (is_done || account->state.blocked) co_return begin_session(context, 200, account->state);
   const TimeMs began = context.steady_now();
   const auto changed = co_await attempt(change_address(
@@ -77,6 +78,8 @@ Reply complete_change(Context& context, const Request& request, const JsonValue&
                                                             : problem(changed.error());
   if (context.session_versions->is_on())
     context.session_versions->learn(link->user, changed->state->session_version, began);
+  const AccountRow moved{account->id, changed->version, *changed->state};
+  co_await attempt(note_proof(context, moved));
   co_return begin_session(context, 200, *changed->state);
 }
 

@@ -4,13 +4,17 @@
 #include "actors/market/accounts/password_service.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/customers/recovery.hpp"
+#include "actors/market/organisations/oversight.hpp"
 #include "base/text.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/accounts/links.hpp"
 #include "http/routes/accounts/users.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -31,26 +35,39 @@ RouteTask<AccountRow> linked_account(Context& context, const JsonValue& body, Ma
   co_return *std::move(account);
 }
 
-// Ends all sessions and starts a new one. `overtaken` is the answer if another change came first.
-Reply set_password(Context& context, const Request& request, const JsonValue& body,
-                   AccountRow account, Response overtaken) {
-  const auto chosen = co_await validate_sign_up(as_credentials(body, "password").root(),
-                                                context.options.validation);
+// Ends all sessions. `overtaken` is the answer if another change came first.
+RouteTask<AccountRow> set_password(Context& context, const Request& request, std::string password,
+                                   AccountRow account, Response overtaken) {
   const auto hash =
-      co_await context.market.passwords.hash_password(client_key(request.client), chosen.password);
+      co_await context.market.passwords.hash_password(client_key(request.client), password);
   const auto updated =
       co_await attempt(update_account(context, account, Account::Change::set_password, hash));
-  if (!updated && std::holds_alternative<Rejection>(updated.error().why)) co_return overtaken;
-  if (!updated) co_return problem(updated.error());
+  if (!updated && std::holds_alternative<Rejection>(updated.error().why))
+    co_return tl::unexpected{overtaken};
+  if (!updated) co_return tl::unexpected{problem(updated.error())};
   context.sign_in_guard->succeeded(address_of(account).text, request.client);
-  co_return begin_session(context, 200, *updated->state);
+  // Whoever knew the old password may have invited somebody. The owners have had a mail about that.
+  co_await attempt(
+      distrust_member(context.call_by({}), account.state.user, /*has_changed_hands=*/false));
+  AccountRow changed{account.id, updated->version, *updated->state};
+  co_return changed;
 }
 
-// POST /api/users/password {currentPassword, password}  ->  200 | 400 | 401 | 429
+Validated<Credentials> new_password(const Context& context, const JsonValue& body) {
+  return validate_sign_up(as_credentials(body, "password").root(), context.options.validation);
+}
+
+// POST /api/users/password {currentPassword, password, secondFactor?}  ->  200 | 400 | 401 | 403 |
+// 429
 Reply change(Context& context, const Request& request, const JsonValue& body,
              const AccountRow& account) {
-  co_await require_password(context, request, body, "currentPassword", account);
-  co_return co_await set_password(context, request, body, account, not_authorized());
+  if (account.state.second_factor)
+    co_await new_password(context, body);  // before a code is used up
+  co_await require_credentials(context, request, body, "currentPassword", account);
+  const auto chosen = co_await new_password(context, body);
+  const auto changed =
+      co_await set_password(context, request, chosen.password, account, not_authorized());
+  co_return begin_session(context, 200, changed.state);
 }
 
 // GET /api/users/password-reset  ->  200
@@ -80,15 +97,35 @@ Reply request_reset(Context& context, const Request&, const JsonValue& body) {
   co_return json_response(202, "{}");
 }
 
-// POST /api/users/password-reset/complete {token, password}  ->  200 | 400 | 403 | 429
-// POST /api/users/confirmation/complete {token}  ->  the same
-// Either link proves that the user reads the address's mail.
-Reply follow_link(MailKind purpose, Context& context, const Request& request,
-                  const JsonValue& body) {
-  const auto account = co_await linked_account(context, body, purpose);
+// POST /api/users/password-reset/complete {token, password, secondFactor?}  ->  200 | 400 | 403 |
+// 429
+Reply complete_reset(Context& context, const Request& request, const JsonValue& body) {
+  const auto account = co_await linked_account(context, body, MailKind::reset_password);
+  const auto chosen = co_await new_password(context, body);
+  co_await require_code(context, body, account);
+  if (!account.state.confirmed && !has_session_of(context, request, account.state))
+    co_await end_grants(context.call_by({}), account.state.user);
   co_await update_account(context, account, Account::Change::confirm_address);
-  if (purpose == MailKind::confirm_address) co_return json_response(200, "{}");
-  co_return co_await set_password(context, request, body, account, link_is_invalid());
+  const auto changed =
+      co_await set_password(context, request, chosen.password, account, link_is_invalid());
+  co_await attempt(note_proof(context, changed));
+  co_return begin_session(context, 200, changed.state);
+}
+
+// POST /api/users/confirmation/complete {token}  ->  200 | 400 | 403
+// Without the account's session, the reader of the mail may have confirmed a stranger's sign-up.
+Reply complete_confirmation(Context& context, const Request& request, const JsonValue& body) {
+  const auto account = co_await linked_account(context, body, MailKind::confirm_address);
+  const auto confirmed =
+      co_await update_account(context, account, Account::Change::confirm_address);
+  Response response = json_response(200, "{}");
+  if (!has_session_of(context, request, account.state)) co_return response;
+  // A link from before a change of address says nothing about the present one.
+  if (!account.state.address_changed_at) co_await note_proof(context, account);
+  const auto issued_s = context.claimed_session(request).value_or(Session{}).issued_s;
+  if (issued_s && counts_by_proof(context))
+    set_session_cookie(context, response, *confirmed.state, *issued_s * 1'000);
+  co_return response;
 }
 
 // The first request has ended every session, so its repeat signs in with the new password.
@@ -99,7 +136,9 @@ Reply sign_in_again(Context& context, const Request& request, const JsonValue& b
       co_await attempt(require_password(context, request, body, "password", account));
   if (!checked && checked.error().status == 400)
     co_return problem(rejected_as(Rejection::key_reused).value());
-  co_return checked ? begin_session(context, 200, account.state) : checked.error();
+  if (!checked) co_return checked.error();
+  co_await require_code(context, body, account);
+  co_return begin_session(context, 200, account.state);
 }
 
 Reply replay_change(Context& context, const Request& request, const JsonValue& body) {
@@ -126,19 +165,18 @@ Reply request_confirmation(Context& context, const Request&, const AccountRow& a
 }  // namespace password_routes
 
 void add_password_routes(Routes& routes) {
-  const auto link = [](MailKind purpose) {
-    return Route{std::bind_front(password_routes::follow_link, purpose), sign_in_limit, json_body};
-  };
   routes
       .on("POST", "/api/users/password", {password_routes::change, json_body, own_account},
           replayed_by({password_routes::replay_change, json_body}))
       .on("GET", "/api/users/password-reset", password_routes::offers_reset)
       .on("POST", "/api/users/password-reset",
           {password_routes::request_reset, sign_in_limit, json_body})
-      .on("POST", "/api/users/password-reset/complete", link(MailKind::reset_password),
+      .on("POST", "/api/users/password-reset/complete",
+          {password_routes::complete_reset, sign_in_limit, json_body},
           replayed_by({password_routes::replay_reset, json_body}))
       .on("POST", "/api/users/confirmation", {password_routes::request_confirmation, own_account})
-      .on("POST", "/api/users/confirmation/complete", link(MailKind::confirm_address));
+      .on("POST", "/api/users/confirmation/complete",
+          {password_routes::complete_confirmation, json_body});
 }
 
 }  // namespace usher::http

@@ -23,6 +23,7 @@
 #include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -104,6 +105,8 @@ Reply sign_up_again(Context& context, const Request& request, Credentials creden
       co_await verify_password(context.market, tried, credentials.password, account.password_hash);
   if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
   if (!verified) co_return problem(Refusal{rejections::key_reused, 0, {}});
+  // No repeat comes late enough to meet a second factor, so this is no way to enter its code.
+  if (account.second_factor) co_return problem(rejected_as(Rejection::email_in_use).value());
   co_return begin_session(context, 201, account);
 }
 
@@ -169,7 +172,7 @@ RouteTask<Email> sign_in_name(Context& context, const Credentials& credentials) 
   co_return tl::unexpected{problem(former.error())};
 }
 
-// POST /api/users/signin {email, password}  ->  200 | 400 | 429 | 503
+// POST /api/users/signin {email, password, secondFactor?}  ->  200 | 400 | 403 | 429 | 503
 Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
   Market& market = context.market;
   const auto credentials = co_await validate_sign_in(body);
@@ -189,6 +192,9 @@ Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
     const auto verified = co_await verify_password(market, tried, password, std::move(hash));
     if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
     if (!verified) continue;
+    co_await require_code(context, body, *account);
+    if (account->state.confirmed && counts_by_proof(context))
+      context.allowances[Allowance::sign_ins].give_back(request.client);
     // Nobody waits for this, because the next sign-in tries again.
     if (const Language language = language_of(request);
         !account->state.language && !language.tag().empty())
@@ -230,12 +236,18 @@ Response begin_session(const Context& context, int status, const Account::State&
   auto body = json_of([&](JsonWriter& json) {
     json.begin_object().field("email", account.email).field("id", account.user.text).end_object();
   });
+  auto response = json_response(status, std::move(body));
+  set_session_cookie(context, response, account, context.market.now());
+  return response;
+}
+
+void set_session_cookie(const Context& context, Response& response, const Account::State& account,
+                        TimeMs issued_at) {
   Session session{account.user, account.email, std::nullopt};
   session.version = account.session_version;
-  const auto token = issue_token(context.options.auth, session, context.market.now());
-  auto response = json_response(status, std::move(body));
+  session.is_confirmed = account.confirmed && counts_by_proof(context);
+  const auto token = issue_token(context.options.auth, session, issued_at);
   set_cookie(response, context.options.auth, session_cookie(context.options.auth, token));
-  return response;
 }
 
 RouteTask<> refuse_wrong_password(Context& context, const Request& request, Email name,

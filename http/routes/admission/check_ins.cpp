@@ -21,6 +21,7 @@
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -186,6 +187,7 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
   if (!ticket && is(ticket.error(), Rejection::wrong_door))
     co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller);
   if (!ticket) co_return refused_at_door(ticket.error());
+  note_staff(context, request);
   co_return co_await verdict(context, request, asked.ticket, *ticket->state,
                              ticket->state->admission.value().id == asked.scan.id);
 }

@@ -23,6 +23,7 @@
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/audience/cash_report.hpp"
 #include "http/views/problem.hpp"
 
@@ -35,7 +36,8 @@ constexpr SaleViewer as_seller{.is_seller = true};
 
 RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact) {
   if (contact.email.empty()) co_return {};
-  if (const auto wait_s = context.guest_addresses.refuse(seller.text, context.steady_now()))
+  if (const auto wait_s =
+          context.allowances[Allowance::guest_addresses].refuse(seller.text, context.steady_now()))
     co_return tl::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }
@@ -63,6 +65,7 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
     checkout.code = co_await typed_code(context, request, caller.user, id, checkout.wanted.code);
   counter.mode = context.market.ledger.gateway().mode();
   const auto sold = co_await sell_at_counter(call, std::move(checkout), std::move(counter));
+  note_staff(context, request);
   Response response =
       co_await render_sale(context, sold.id, std::get<Seen<Order>>(sold.order), as_seller);
   response.status = 201;

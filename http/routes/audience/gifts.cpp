@@ -32,7 +32,8 @@ Reply post_gift(Context& context, const Request& request, const JsonValue& body,
                 const Session& session) {
   const auto gift = co_await read_gift(body);
   if (!gift.email.empty() && !context.options.sends_mail()) co_return mail_is_off();
-  if (const auto wait_s = context.buyers_mails.refuse(session.user.text, context.steady_now()))
+  if (const auto wait_s = context.allowances[Allowance::buyers_mails].refuse(session.user.text,
+                                                                             context.steady_now()))
     co_return too_many_requests(*wait_s);
   const auto attempt = co_await attempt_of(context, request);
   co_await offer_gift(context.call_by(session.user), GiftId{attempt.id}, gift.tickets, gift.email);

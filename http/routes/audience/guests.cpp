@@ -18,26 +18,31 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace guest_routes {
 namespace {
 
-// These hashes are stored for good. That of a network address is too short to identify it.
-constexpr std::size_t mailbox_hash_bytes = 6, network_hash_bytes = 3;
-
-std::string short_hash(const Context& context, const std::string& text, std::size_t bytes) {
-  return to_hex(hmac_of(key_for_signing(context.options.auth.key), text).substr(0, bytes));
-}
+constexpr std::size_t mailbox_hash_bytes = 6;  // it is stored for good
 
 GuestDetails details_of(const Context& context, const Request& request, const ShowId& show,
                         const Contact& contact) {
-  const std::string network =
-      short_hash(context, "network " + client_key(request.client), network_hash_bytes);
-  const std::string mailbox =
-      short_hash(context, show.hex() + mailbox_name(contact.email), mailbox_hash_bytes);
-  return {contact, {language_of(request).tag(), {"network-" + network}}, {"guest-" + mailbox}};
+  const std::string hash =
+      hmac_of(key_for_signing(context.options.auth.key), show.hex() + mailbox_name(contact.email));
+  return {contact,
+          {language_of(request).tag(), network_pool(context, request)},
+          {"guest-" + to_hex(hash.substr(0, mailbox_hash_bytes))}};
+}
+
+// A shop that counts by proof limits what visitors hold, and so need not limit how many there are.
+tl::expected<void, Response> limit_rate(Context& context, const Request& request,
+                                        Allowance allowance) {
+  if (counts_by_proof(context)) return {};
+  const auto wait_s = context.allowances[allowance].refuse(request.client, context.market.now());
+  if (wait_s) return tl::unexpected{too_many_requests(*wait_s)};
+  return {};
 }
 
 // POST /api/guests  ->  201 | 403 | 429
@@ -46,8 +51,7 @@ Reply post_visitor(Context& context, const Request& request) {
     co_return error_response(403, code::account_required,
                              phrase("Sign in to order from this shop"));
   const TimeMs now = context.market.now();
-  if (const auto wait_s = context.sign_ups.refuse(request.client, now))
-    co_return too_many_requests(*wait_s);
+  co_await limit_rate(context, request, Allowance::sign_ups);
   const OrderId id{context.market.ids.new_ticket_id().bytes()};
   co_return private_json(201, json_of([&](JsonWriter& json) {
                            json.begin_object().field(
@@ -66,8 +70,7 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   const auto contact = co_await read_guest(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   // Each order can name another address, and so is limited like a sign-up.
-  if (const auto wait_s = context.guest_orders.refuse(request.client, context.market.now()))
-    co_return too_many_requests(*wait_s);
+  co_await limit_rate(context, request, Allowance::guest_orders);
 
   const ShowId show = wanted.show_id();
   const auto once = once_of(key, request, session.user.text, "POST /api/guests/orders",
@@ -78,7 +81,7 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   const auto placed =
       co_await attempt(place_as(context, request, body, session.user, std::move(checkout)));
   if (!placed) {
-    context.guest_orders.give_back(request.client);
+    context.allowances[Allowance::guest_orders].give_back(request.client);
     co_return placed.error();
   }
   // A repeat gets the first link, even if that has been revoked.

@@ -19,10 +19,10 @@ constexpr std::size_t listed_mails_max = 100;
 
 RouteTask<> refuse_mail(Context& context, const SaleAccess& sale) {
   if (sale.caller.is_operator) co_return {};
-  const auto wait_s =
-      sale.viewer.is_buyer
-          ? context.buyers_mails.refuse(sale.order.state->buyer.text, context.steady_now())
-          : context.guest_addresses.refuse(sale.seller.text, context.steady_now());
+  const auto wait_s = sale.viewer.is_buyer ? context.allowances[Allowance::buyers_mails].refuse(
+                                                 sale.order.state->buyer.text, context.steady_now())
+                                           : context.allowances[Allowance::guest_addresses].refuse(
+                                                 sale.seller.text, context.steady_now());
   if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -16,8 +17,10 @@ RouteTask<FoundCode> typed_code(Context& context, const Request& request,
     if (!wait_s && !is_guess) limiter.give_back(who);
     return wait_s;
   };
-  auto wait_s = user ? refuse(context.users_guesses, user->text) : std::nullopt;
-  if (!wait_s) wait_s = refuse(context.clients_guesses, request.client);
+  auto wait_s =
+      user ? refuse(context.allowances[Allowance::users_code_guesses], user->text) : std::nullopt;
+  if (!wait_s)
+    wait_s = refuse(context.allowances[Allowance::code_guesses], caller_key(context, request));
   if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
   if (!found) co_return tl::unexpected{problem(found.error())};
   co_return *std::move(found);

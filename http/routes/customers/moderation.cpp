@@ -187,7 +187,10 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
                "resend_tickets",
                "erase_contact",
                "search_orders",
-               "change_identity"};
+               "change_identity",
+               "remove_second_factor",
+               "give_back_organisation",
+               "by_member"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);

@@ -35,7 +35,8 @@ Reply download(Context& context, const Request& request, const AccountRow& accou
   auto page = co_await read_page(request, limits, scope);
   page.limit = Holdings::rows_max;
   page.client = user.text;
-  if (const auto wait_s = context.downloads.refuse(user.text, context.steady_now()))
+  if (const auto wait_s =
+          context.allowances[Allowance::downloads].refuse(user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
   auto holdings = co_await holdings_of(context.call_by(user), user, page);
   const auto payouts =
@@ -57,7 +58,7 @@ Reply download(Context& context, const Request& request, const AccountRow& accou
 // DELETE /api/users/me {password}  ->  204 | 400 | 401 | 409 | 429
 Reply remove(Context& context, const Request& request, const JsonValue& body,
              const AccountRow& account) {
-  co_await require_password(context, request, body, "password", account);
+  co_await require_credentials(context, request, body, "password", account);
   co_await close_as(context, account.state.user, account);
   Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));

@@ -29,6 +29,9 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
                                                    Organisation::Command command) {
   const bool adds = std::holds_alternative<Organisation::Invite>(command) ||
                     std::holds_alternative<Organisation::AddKey>(command);
+  const auto* removal = std::get_if<Organisation::Remove>(&command);
+  if (!removal || removal->user != asked.user)
+    co_await caller_at(context.call_by(asked.user), asked.seller);  // for its second factor
   const auto changed = co_await attempt(
       change_organisation(context.call_by(asked.user), asked.seller, std::move(command)));
   if (changed) co_return *changed;

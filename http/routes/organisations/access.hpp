@@ -30,5 +30,6 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
 
 void add_member_routes(Routes& routes);
 void add_approval_routes(Routes& routes);
+void add_oversight_routes(Routes& routes);
 
 }  // namespace usher::http

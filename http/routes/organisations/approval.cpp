@@ -1,8 +1,12 @@
 // For the operator: listing, approving and blocking organisations. /api/admin/organisations
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
+#include "actors/market/customers/recovery.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/organisations/access.hpp"
@@ -81,6 +85,27 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
   co_return operator_response(*ruled->state);
 }
 
+// POST /api/admin/organisations/:id/owner {email, reason}  ->  200 | 400 | 401 | 404 | 503
+Reply give_back(Context& context, const Request& request, const JsonValue& body) {
+  const auto found = co_await named_in(context, request);
+  const auto email = co_await read_email(body);
+  const auto account = co_await attempt(account_by_address(context, email));
+  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  if (!account || !account->state.is_active())
+    co_return field_error(code::unknown_account, phrase("No account has this email address"),
+                          "email");
+  const UserId& seller = found.state->seller;
+  if (found.state->is_personal && account->state.user != seller)
+    co_return error_response(400, code::invalid_organisation,
+                             phrase("A user's own organisation cannot go to another account"));
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  co_await refuse_unless_audited(context, request, AuditAction::give_back_organisation,
+                                 seller.text);
+  const auto given = co_await give_back_organisation(context.call_by(Principal::the_operator()),
+                                                     seller, account->state.user);
+  co_return operator_response(*given.state);
+}
+
 }  // namespace
 }  // namespace approval_routes
 
@@ -92,6 +117,8 @@ void add_approval_routes(Routes& routes) {
   };
   routes.on("GET", "/api/admin/organisations",
             {list_all, operator_only, Paged{.has_large_rows = true}});
+  routes.on("POST", "/api/admin/organisations/:id/owner",
+            {approval_routes::give_back, operator_only, form_body}, replayed_by(replay_ruling));
   add("/api/admin/organisations/:id/approve", Ruling::approve, AuditAction::approve_organisation);
   add("/api/admin/organisations/:id/block", Ruling::block, AuditAction::block);
   add("/api/admin/organisations/:id/unblock", Ruling::unblock, AuditAction::unblock);

@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/organisations/oversight.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
@@ -11,6 +13,7 @@
 #include "http/routes/inputs.hpp"
 #include "http/routes/organisations/access.hpp"
 #include "http/routes/repeats.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/organisation_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -28,6 +31,10 @@ Reply invite(bool is_replay, Context& context, const Request& request, const Ask
   const auto role = co_await read_role(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const InvitationId id{claimed.id};
+  if (!claimed.is_repeat && context.options.unapproved_invitations.per_second > 0) {
+    co_await authorise(context.call_by(asked.user), Action::manage_members, asked.seller);
+    co_await charge_unapproved(context, request, asked.seller, Allowance::unapproved_invitations);
+  }
   const Organisation::Command command = Organisation::Invite{asked.user, id, role, email};
   auto asking = is_replay ? owned_organisation(context, asked)
                           : changed_organisation(context, asked, command);
@@ -119,11 +126,21 @@ Reply look_up(Context& context, const Request&, const InvitationLink& link) {
 Reply accept_invitation(Context& context, const Request&, const InvitationLink& link,
                         const AccountRow& account) {
   const UserId& user = account.state.user;
-  const Organisation::Command join =
-      Organisation::Join{user, InvitationId::parse(link.invitation).value()};
+  const TimeMs began = context.market.now();
+  Organisation::Join join{user, InvitationId::parse(link.invitation).value()};
+  if (context.options.invitation_needs_address && all_nodes_read_release_0_5()) {
+    if (context.options.sends_mail() && !account.state.confirmed) co_return address_is_unproved();
+    join.address = account.state.email;
+  }
+  const Organisation::Command command = std::move(join);
   const auto joined =
-      co_await attempt(change_organisation(context.call_by(user), link.seller, join));
+      co_await attempt(change_organisation(context.call_by(user), link.seller, command));
   if (!joined && is(joined.error(), Rejection::not_found)) co_return invalid_invitation();
+  const Organisation::Member* member = joined ? joined->state->member(user) : nullptr;
+  if (member && member->since >= began) {
+    const MemberAction action{link.seller, "join", user, {}, member->role};
+    co_await attempt(log_action(context.call_by(user), action, user.text));
+  }
   co_return joined ? summary_response(200, *joined->state, user) : problem(joined.error());
 }
 

@@ -5,6 +5,7 @@
 
 #include "actors/market/organisations/membership.hpp"
 #include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/organisations/access.hpp"
 #include "http/routes/repeats.hpp"
@@ -53,12 +54,15 @@ Reply found(bool is_replay, Context& context, const Request& request,
   co_return response;
 }
 
-using Addresses = std::map<UserId, std::string>;
+using Accounts = std::map<UserId, Account::State>;
 
 void write_people(JsonWriter& json, const Context& context, const Organisation::State& organisation,
-                  const Addresses& addresses, bool is_owner) {
+                  const Accounts& accounts, bool is_owner) {
   json.key("members").array(organisation.members, [&](JsonWriter& out, const auto& member) {
-    begin_member(out, member).field("email", addresses.at(member.user)).end_object();
+    const Account::State& account = accounts.at(member.user);
+    begin_member(out, member).field("email", account.email);
+    if (account.second_factor) out.field("secondFactor", true);
+    out.end_object();
   });
   json.key("invitations").array(organisation.invitations, [&](JsonWriter& out, const auto& each) {
     begin_invitation(out, each);
@@ -79,15 +83,15 @@ Reply read(Context& context, const Request&, const OrganisationRequest& asked) {
   const Organisation::State organisation = record ? *record->state : unnamed(asked.user);
   const Organisation::Member* own = organisation.member(asked.user);
   if (!own) co_return not_authorized();
-  Addresses addresses;
+  Accounts accounts;
   for (const Organisation::Member& member : organisation.members) {
     const auto account = co_await attempt(account_by_id(context, member.user));
     if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
-    addresses[member.user] = account ? account->state.email : "";
+    accounts[member.user] = account ? account->state : Account::State{};
   }
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            begin_organisation(json, organisation).field("role", name_of(own->role));
-                           write_people(json, context, organisation, addresses,
+                           write_people(json, context, organisation, accounts,
                                         may(caller, Action::manage_members, asked.seller));
                            json.end_object();
                          }));
@@ -96,8 +100,28 @@ Reply read(Context& context, const Request&, const OrganisationRequest& asked) {
 // PUT /api/organisations/:id {name}  ->  200 | 400 | 401 | 403 | 404 | 503
 Reply rename(Context& context, const Request& request, const OrganisationRequest& asked) {
   const auto name = co_await read_name(asked.body, "name");
+  co_await caller_at(context.call_by(asked.user), asked.seller);  // for its second factor
   co_await name_organisation(context.call_by(asked.user), asked.seller, name);
   co_return co_await read(context, request, asked);
+}
+
+// PUT /api/organisations/:id/second-factor {required}  ->  204 | 400 | 401 | 403 | 404 | 503
+Reply require_factor(Context& context, const Request&, const OrganisationRequest& asked) {
+  const auto field = asked.body.find("required");
+  if (!field || !field->is_boolean())
+    co_return field_error(code::invalid_parameter, phrase("{0} must be true or false", "Required"),
+                          "required");
+  const bool is_required = field->text == "true";
+  co_await authorise(context.call_by(asked.user), Action::manage_members, asked.seller);
+  if (is_required) {
+    const auto own = co_await account_by_id(context, asked.user);
+    if (!own.state.second_factor)
+      co_return error_response(403, code::second_factor_missing,
+                               phrase("Set up your own second factor first"));
+  }
+  const Organisation::Command command = Organisation::RequireSecondFactor{asked.user, is_required};
+  co_await changed_organisation(context, asked, command);
+  co_return no_content();
 }
 
 }  // namespace
@@ -111,7 +135,9 @@ void add_organisation_routes(Routes& routes) {
           replayed_by({std::bind_front(found, true), organisation_request}))
       .on("GET", "/api/organisations/:id", read_route)
       .on("PUT", "/api/organisations/:id", {organisation_routes::rename, organisation_request},
-          replayed_by(read_route));
+          replayed_by(read_route))
+      .on("PUT", "/api/organisations/:id/second-factor", {require_factor, organisation_request});
+  add_oversight_routes(routes);
   add_member_routes(routes);
   add_approval_routes(routes);
 }

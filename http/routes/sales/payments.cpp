@@ -15,6 +15,7 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 
 namespace usher::http {
 namespace {
@@ -55,6 +56,7 @@ Reply post_payment(Context& context, const Request& request, const JsonValue& bo
                         client_key(request.client),
                         context.options.payment_wait_ms,
                         terms};
+  charge.standing = co_await standing_of(context, request, session.user);
   end_turn(request);
   const auto paid = co_await pay_once(context.call_by(session.user), std::move(charge), once.key);
   // The sandbox sends no webhooks.
@@ -79,8 +81,8 @@ std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
 Reply post_sale_sync(Context& context, const Request& request, const JsonValue& body,
                      SaleAccess& sale) {
   if (sale.caller.user) {
-    const auto wait_s =
-        context.gateway_requests.refuse(sale.caller.user->text, context.market.now());
+    const auto wait_s = context.allowances[Allowance::gateway_requests].refuse(
+        sale.caller.user->text, context.market.now());
     if (wait_s) co_return too_many_requests(*wait_s);
   }
   const auto state = sale.order.state;

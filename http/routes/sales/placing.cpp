@@ -7,8 +7,11 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/accounts/links.hpp"
 #include "http/routes/codes/typed_code.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/routes/shows/waiting_room.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -31,7 +34,26 @@ RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const 
   if (body.find("termsVersion")) checkout.terms = co_await terms_in(context, body);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller, show, checkout.wanted.code);
-  co_return co_await place_order(context.call_by(std::move(caller)), std::move(checkout));
+  checkout.standing = co_await standing_of(context, request, caller);
+  std::optional<Contact> guest;
+  if (checkout.guest) {
+    guest = checkout.guest->contact;
+    if (checkout.standing.is_proved()) checkout.guest->guest.network = checkout.standing.pool;
+  } else {
+    checkout.queued_as = queued_visitor(context, request);
+  }
+  checkout.ties = ties_of(context, request, checkout.standing, guest ? caller : checkout.queued_as,
+                          guest ? guest->email : "");
+  auto placed = co_await place_order(context.call_by(std::move(caller)), std::move(checkout));
+  const auto* order = std::get_if<Seen<Order>>(&placed.order);
+  if (order && order->state->awaits_proof()) {
+    const std::string email =
+        guest ? guest->email
+              : context.claimed_session(request).value_or(Session{}).email.value_or("");
+    // If this fails, the order's page offers to send the link again.
+    co_await attempt(mail_link_for(context, request, email, placed.id, *order->state));
+  }
+  co_return placed;
 }
 
 std::vector<std::string> order_fingerprint(const Context& context, const OrderRequest& wanted,

@@ -9,7 +9,8 @@ namespace usher::http {
 
 // The request's `termsVersion`, or nullopt if it has none; 400 if the shop never had these terms.
 RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue& body);
-// Adds the request's place in the queue, its code and its terms, and places the order.
+// Adds the request's place in the queue, its code, its terms and its standing, and places the
+// order.
 RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
                                 UserId caller, Checkout checkout);
 

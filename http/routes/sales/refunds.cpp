@@ -95,7 +95,9 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
 // POST /api/orders/:id/relist {ticketIds?}  ->  the same
 Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request,
                      const SaleAccess& sale) {
-  co_await authorise(context.call_by(sale.caller), sale.refund_action(), sale.seller);
+  // The box office may refund its own sales, but voiding one would keep the money.
+  const Action needed = sale.order.state->counter() ? Action::refund_sale : sale.refund_action();
+  co_await authorise(context.call_by(sale.caller), needed, sale.seller);
   const auto body = co_await strict_body(context, request);
   auto wanted = co_await read(body);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());

@@ -12,6 +12,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
@@ -49,7 +50,8 @@ RouteTask<std::optional<PayoutAccount>> current_payout_account(Context& context,
   PaymentService& payments = context.market.payments;
   auto account = co_await attempt(payments.payout_account(seller, context.deadline()));
   const bool needs_refresh = account && (!account->ready || refresh == AccountRefresh::always);
-  if (needs_refresh && !context.gateway_requests.refuse(seller.text, context.market.now())) {
+  if (needs_refresh &&
+      !context.allowances[Allowance::gateway_requests].refuse(seller.text, context.market.now())) {
     const auto ready =
         co_await ask_gateway<bool>(context, &GatewayAdmin::is_account_ready, account->id);
     if (ready && *ready != account->ready)
@@ -120,7 +122,14 @@ Reply post_onboarding(Context& context, const Request& request, const JsonValue&
                       const UserId& seller) {
   if (!context.options.connect) co_return without_connect();
   const auto onboarding = co_await read_onboarding(context, request, body, seller);
-  const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
+  // Otherwise a stranger could put a bank account on an address whose owner signs in later.
+  if (context.options.recent_sign_in_ms != 0 && context.options.sends_mail() &&
+      context.claimed_session(request)) {
+    const auto own = co_await own_account(context, request);
+    if (!own.state.confirmed) co_return address_is_unproved();
+  }
+  const auto wait_s =
+      context.allowances[Allowance::gateway_requests].refuse(seller.text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
 
   PaymentService& payments = context.market.payments;
@@ -142,7 +151,8 @@ Reply post_onboarding(Context& context, const Request& request, const JsonValue&
 // POST /api/seller/dashboard  ->  201 | 400 | 401 | 429 | 503
 Reply post_dashboard(Context& context, const Request&, const UserId& seller) {
   if (!context.options.connect) co_return without_connect();
-  const auto wait_s = context.gateway_requests.refuse(seller.text, context.market.now());
+  const auto wait_s =
+      context.allowances[Allowance::gateway_requests].refuse(seller.text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
   const auto account =
       co_await attempt(context.market.payments.payout_account(seller, context.deadline()));

@@ -73,8 +73,9 @@ RouteTask<> write_date(Context& context, JsonWriter& json, ShowRow row, bool wit
     json.end_object();
   }
   if (with_queue) {
+    const CallerStanding unjudged;
     const auto visit = co_await attempt(context.market.rooms.visit(
-        context.call_by(state.seller), show.id, WaitingRoom::Action::check, {}));
+        context.call_by(state.seller), show.id, WaitingRoom::Action::check, {}, unjudged));
     if (visit && visit->room) {
       json.key("queue").begin_object().field("waiting", visit->room->waiting);
       json.field("shopping", visit->room->shopping).end_object();

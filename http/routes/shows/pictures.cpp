@@ -37,7 +37,8 @@ Reply put_picture(PlanOwner owner, Context& context, const Request& request,
   if (const auto plausible = check_picture(request.body); !plausible)
     co_return picture_problem(plausible.error());
   const std::string& seller = show.state->seller.text;
-  if (const auto wait_s = context.pictures.refuse(seller, context.steady_now()))
+  if (const auto wait_s =
+          context.allowances[Allowance::pictures].refuse(seller, context.steady_now()))
     co_return too_many_requests(*wait_s);
 
   // The worker may outlive the request.
@@ -46,6 +47,9 @@ Reply put_picture(PlanOwner owner, Context& context, const Request& request,
   const auto convert = [files, upload] { *files = import_picture(*upload); };
   co_await context.market.shows.compute(client_key(request.client), convert);
   if (!*files) co_return picture_problem(files->error());
+  co_await charge_storage(context, request, show.state->seller, 1,
+                          (*files)->large.size() + (*files)->small.size());
+  co_await charge_change(context, request, show, owner.is_show, 0);
   co_return co_await set_picture(owner, context, request, show.id,
                                  command_for(owner, show, std::move(**files)));
 }

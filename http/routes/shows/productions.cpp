@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_control.hpp"
@@ -123,6 +124,9 @@ Reply post_production(Context& context, const Request& request, const JsonValue&
     const auto known = co_await attempt(read_production(context, id));
     if (!known) co_return problem(within.error());
   }
+  const Show::Command model = Show::Create{seller, form.details, form.categories};
+  co_await charge_storage(context, request, seller, 1 + form.dates.size(),
+                          encode_command(model).size());
   co_await name_organizer(context, seller, form.details);
   const Production::Command create =
       Production::Create{{seller, form.details, form.categories}, dates_at(form.dates, claimed.id)};
@@ -151,6 +155,7 @@ Reply put_production(Context& context, const Request& request, const JsonValue& 
                                                     context.market.now());
     co_await refuse_common_organizer(context, found, form.details.organizer);
     co_await refuse_tax_without_invoices(context, found.show().seller, form.details);
+    co_await charge_change(context, request, found.model(), /*is_show=*/false, request.body.size());
     const Production::Command edit = Production::Change{form.edit_by(found.show().seller)};
     const auto edited = co_await attempt(
         change_production(context.call_by({}), found.id, edit, found.production.version));
@@ -192,6 +197,8 @@ Reply post_dates(Context& context, const Request& request, const JsonValue& body
   const auto within =
       co_await attempt(require_show_quota(context.call_by(found.show().seller), dates.size()));
   if (!within && !dates.empty()) co_return problem(within.error());
+  co_await charge_storage(context, request, found.show().seller, dates.size(),
+                          found.show().details.description.size() + plan_bytes_of(found.show()));
   const Production::Command add = Production::AddDates{found.show().seller, dates};
   co_return co_await change_and_respond(context, found.id, add, 200);
 }
@@ -209,8 +216,11 @@ RouteTask<> refuse_to_publish_all(Context& context, Found found) {
 }
 
 // POST /api/productions/:id/{publish,stop,cancel}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply move_all(Show::Stage stage, Context& context, const Request&, const Found& found) {
+Reply move_all(Show::Stage stage, Context& context, const Request& request, const Found& found) {
   if (stage == Show::Stage::published) co_await refuse_to_publish_all(context, found);
+  // A repeat is recorded by every date again. The first cancellation is always allowed.
+  if (found.show().stage == stage)
+    co_await charge_change(context, request, found.model(), /*is_show=*/false, 0);
   const Production::Command move = Production::Change{Show::MoveTo{found.show().seller, stage}};
   co_return co_await change_and_respond(context, found.id, move, 200);
 }

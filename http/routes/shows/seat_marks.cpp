@@ -82,11 +82,12 @@ RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow sho
 
 // POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
 //   ->  200 | 400 | 401 | 403 | 404 | 503
-Reply mark(PlanOwner owner, Marking marking, Context& context, const Request&,
+Reply mark(PlanOwner owner, Marking marking, Context& context, const Request& request,
            const JsonValue& body, FoundShow& show) {
   const auto command = co_await read_marking(marking, body, show);
   if (marking == Marking::hold || command.kind == SeatKind::unsold)
     co_await refuse_taken(owner, context, show, command.seats);
+  co_await charge_change(context, request, show, owner.is_show, request.body.size());
   const auto marked = co_await owner.change(context.call_by(command.by), show.id, command);
   show.state = marked.state;
   co_return co_await marks_response(owner, context, show);

@@ -131,6 +131,7 @@ struct SeatUpload {
 Reply store_upload(PlanOwner owner, Context& context, const Request& request, FoundShow show,
                    SeatUpload& upload) {
   const UserId& seller = show.state->seller;
+  co_await charge_change(context, request, show, owner.is_show, upload.result.size());
   Show::StorePlanPiece head{seller, upload.digest, upload.groups, 0, 0, {}};
   if (!upload.marks.empty()) head.marks = upload.marks;
   co_await store_plan(context.call_by(seller), owner.change, show.id, head,

@@ -1,6 +1,7 @@
 // A show's plan, seats and availability. All visitors of a node share one read of each.
 #include <algorithm>
 #include <limits>
+#include <map>
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
@@ -39,12 +40,34 @@ struct LoadedPlan {
 using Plans = SharedReads<LoadedPlan>;
 using Updates = SharedReads<AvailabilityUpdates>;
 
-Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
+// By the present names of the plan's categories.
+using Labels = std::map<std::string, std::string>;
+
+Labels hidden_labels(const Show::State& show) {
+  Labels labels;
+  if (!show.has_hidden_categories()) return labels;
+  const Show::CategoryIndex index{show.categories};
+  for (const Show::SeatGroup& group : show.plan.groups)
+    if (const auto found = index.find(group.category); found && show.categories[*found].is_hidden)
+      labels[group.category] = hidden_label(*found);
+  return labels;
+}
+
+// A request whose role cannot be read counts as the public's.
+RouteTask<bool> sees_hidden(Context& context, const Request& request, const FoundShow& show) {
+  const auto is_member = co_await attempt(sees_drafts_of(context, request, show.state->seller));
+  co_return is_member.value_or(false);
+}
+
+Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show, Labels labels) {
   auto bytes = co_await owner.plan_bytes(call, show.id, show.state->plan);
   const auto loaded = std::make_shared<LoadedPlan>();
-  const std::function<void()> render = [loaded, show, stored = std::move(bytes)] {
+  const std::function<void()> render = [loaded, show, labels, stored = std::move(bytes)] {
     if (!stored.empty()) loaded->plan = decode_plan(stored).value();  // a worker reports the throw
-    for (std::string& name : loaded->plan.categories) name = show.state->plan.category_for(name);
+    for (std::string& name : loaded->plan.categories) {
+      name = show.state->plan.category_for(name);
+      if (labels.contains(name)) name = labels.at(name);
+    }
     loaded->json = plan_json(show.id, loaded->plan);
     loaded->etag = content_etag(loaded->json);
     if (loaded->json.size() >= compressed_plan_bytes_min) loaded->gzip = gzipped(loaded->json);
@@ -56,19 +79,26 @@ Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
 }
 
 Task<Plans::Value> plan_of(Plans& plans, Context& context, const PlanOwner& owner,
-                           const FoundShow& show) {
-  const Plans::Read read = [owner, call = context.call_by({}), show](const Plans::Value&,
-                                                                     Callback<Plans::Value> done) {
-    load_plan(owner, call, show).start(std::move(done));
+                           const FoundShow& show, const Labels& labels = {}) {
+  const Plans::Read read = [owner, call = context.call_by({}), show, labels](
+                               const Plans::Value&, Callback<Plans::Value> done) {
+    load_plan(owner, call, show, labels).start(std::move(done));
   };
+  std::string key = show.id.hex() + plan_identity(show.state->plan);
+  for (const auto& [name, label] : labels) key.append(1, '\n').append(name).append(label);
   return from_callback<Plans::Value>(
-      std::bind_front(&Plans::get, &plans, show.id.hex() + plan_identity(show.state->plan),
-                      context.steady_now(), read));
+      std::bind_front(&Plans::get, &plans, std::move(key), context.steady_now(), read));
 }
 
 Reply get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
                const Request& request, const FoundShow& show) {
-  const auto plan = co_await plan_of(*plans, context, owner, show);
+  Labels labels = hidden_labels(*show.state);
+  const bool depends_on_reader = !labels.empty();
+  if (depends_on_reader) {
+    const bool is_member = co_await sees_hidden(context, request, show);
+    if (is_member) labels.clear();
+  }
+  const auto plan = co_await plan_of(*plans, context, owner, show, labels);
   auto response = json_response(200, {});
   const LoadedPlan& loaded = *plan;
   const bool compresses =
@@ -79,7 +109,9 @@ Reply get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
   response.header("ETag", compresses ? loaded.gzip_etag : loaded.etag);
   if (!loaded.gzip.empty()) response.header("Vary", "Accept-Encoding");
   if (compresses) response.header("Content-Encoding", "gzip");
-  if (owner.is_show && show.state->was_published && !show.state->is_taken_down)
+  if (depends_on_reader)
+    response.header("Cache-Control", "private, no-cache");
+  else if (owner.is_show && show.state->was_published && !show.state->is_taken_down)
     response.header("Cache-Control", "public, max-age=3600");
   co_return response;
 }
@@ -103,20 +135,30 @@ Validated<SeatRange> read_range(const Context& context, const Request& request) 
 Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) {
   const Show::CategoryIndex index{view.show.categories};
   const auto quotas = view.show.quotas();
-  std::vector<bool> is_public(quotas.size());
-  for (const std::size_t each : view.categories()) is_public[quotas[each].owner] = true;
+  // The first public category that sells the places of each.
+  std::vector<std::optional<std::size_t>> public_seller(quotas.size());
+  for (std::size_t each = quotas.size(); each-- > 0;)
+    if (!view.show.categories[each].is_hidden) public_seller[quotas[each].owner] = each;
   struct Terms {
+    std::string name;
     std::string price;
     std::string total;
     bool is_public;
   };
   std::vector<Terms> terms;
   for (const std::string& name : plan.categories) {
-    const std::size_t category = index.find(name).value();
-    const Money price = view.show.categories[category].price;
-    const Money total = price_ticket(price, view.show.details.pricing()).total;
-    terms.push_back(
-        {to_decimal(price, view.currency), to_decimal(total, view.currency), is_public[category]});
+    const std::size_t owner = index.find(name).value();
+    const bool is_public = public_seller[owner].has_value();
+    const bool is_seen = view.is_for_member || !view.show.categories[owner].is_hidden;
+    if (!is_seen && !is_public) {
+      terms.push_back({hidden_label(owner), "null", "null", false});
+      continue;
+    }
+    const Show::Category& category =
+        view.show.categories[is_seen ? owner : public_seller[owner].value()];
+    const Money total = price_ticket(category.price, view.show.details.pricing()).total;
+    terms.push_back({is_seen ? name : category.name, to_decimal(category.price, view.currency),
+                     to_decimal(total, view.currency), is_public});
   }
   const std::uint64_t end = std::min<std::uint64_t>(range.first + range.limit, plan.seats.size());
   auto response = json_response(200, {});
@@ -126,8 +168,8 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
     const SeatPlan::Seat& seat = plan.seats[i];
     json.begin_object().field("id", ticket_at(view.id, i).hex());
     json.field("section", plan.section_of(i)).field("row", plan.row_of(i).label);
-    json.field("seat", seat.label).field("category", plan.categories[seat.category]);
     const Terms& sold_as = terms[seat.category];
+    json.field("seat", seat.label).field("category", sold_as.name);
     json.key("price").raw(sold_as.price).key("totalPrice").raw(sold_as.total);
     if (!sold_as.is_public) json.field("hidden", true);
     json.field("nextToPrevious", seat.joins_previous);
@@ -143,11 +185,16 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
   return response;
 }
 
-Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request&, SeatRange range,
-                 const FoundShow& show) {
+Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request& request,
+                 SeatRange range, const FoundShow& show) {
   const auto plan = co_await plan_of(*plans, context, of_show, show);
   const auto counts = co_await read_allocation(context, show, Allocator::ReadAvailability{true});
-  co_return seat_list(show.view(context, &counts.state->availability), plan->plan, range);
+  ShowView view = show.view(context, &counts.state->availability);
+  if (!show.state->has_hidden_categories()) co_return seat_list(view, plan->plan, range);
+  view.is_for_member = co_await sees_hidden(context, request, show);
+  Response response = seat_list(view, plan->plan, range);
+  response.header("Cache-Control", "private, no-cache");
+  co_return response;
 }
 
 Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,

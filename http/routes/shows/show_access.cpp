@@ -5,12 +5,14 @@
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/productions/production_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -125,6 +127,27 @@ RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
                                        phrase("A show with a tax rate gets invoices, so an owner "
                                               "or a manager must enter the invoice details first"),
                                        "taxRate")};
+}
+
+RouteTask<> charge_storage(Context& context, const Request& request, UserId seller,
+                           std::size_t shows, std::size_t bytes) {
+  constexpr std::size_t record_bytes = 1'024;
+  return charge_unapproved(context, request, std::move(seller), Allowance::unapproved_bytes,
+                           shows * (record_bytes + bytes));
+}
+
+RouteTask<> charge_change(Context& context, const Request& request, FoundShow show, bool is_show,
+                          std::size_t bytes) {
+  if (context.options.unapproved_bytes.per_second <= 0) co_return {};
+  std::size_t shows = 1;
+  if (!is_show) {
+    const auto production =
+        co_await context.market.productions.get(ProductionId{show.id.bytes()}, context.deadline());
+    shows += production.state->dates.size();
+  }
+  // A date records its whole model with every change.
+  co_return co_await charge_storage(context, request, show.state->seller, shows,
+                                    show.state->details.description.size() + bytes);
 }
 
 RouteTask<> name_organizer(Context& context, UserId seller, Show::Details& details) {

@@ -1,6 +1,7 @@
 // What the routes of shows share.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <tl/expected.hpp>
@@ -42,6 +43,21 @@ RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
                                         const Show::Details& details);
 // A missing organizer becomes the name of the seller's organisation, if that can be read.
 RouteTask<> name_organizer(Context& context, UserId seller, Show::Details& details);
+
+// 429 if the seller waits for approval, and has used up the day's Allowance::unapproved_bytes. Each
+// of `shows` stores so many bytes.
+RouteTask<> charge_storage(Context& context, const Request& request, UserId seller,
+                           std::size_t shows, std::size_t bytes);
+// The same for a change of a show, or of a production and all its dates.
+RouteTask<> charge_change(Context& context, const Request& request, FoundShow show, bool is_show,
+                          std::size_t bytes);
+// An estimate, because the state has only the number of pieces.
+[[nodiscard]] inline std::size_t plan_bytes_of(const Show::State& show) {
+  constexpr std::size_t bytes_per_seat = 64;
+  return show.plan.pieces.size() > 1 ? show.plan.pieces.size() * Show::plan_piece_bytes_max
+                                     : std::min<std::size_t>(show.plan.seats() * bytes_per_seat,
+                                                             Show::plan_piece_bytes_max);
+}
 
 // What has a seating plan and a picture: a show, or the model of a production, which then has the
 // production's id.

@@ -54,6 +54,7 @@ Reply post_show(Context& context, const Request& request, const JsonValue& body,
       co_await usher::claim(context.market, once, context.market.ids.new_ticket_id().bytes());
   const ShowId id = aligned_show_id(claim.id);
   co_await refuse_over_quota(context, seller, id, claim.is_repeat);
+  co_await charge_storage(context, request, seller, 1, request.body.size());
   co_await name_organizer(context, seller, std::get<Show::Create>(create).details);
   co_return co_await respond_with_new(context, request, id,
                                       change_show(context.call_by(seller), id, create));
@@ -70,6 +71,7 @@ Reply post_copy(Context& context, const Request& request, const JsonValue& body,
   const auto claimed = co_await attempt_of(context, request);
   const ShowId id = aligned_show_id(claimed.id);
   co_await refuse_over_quota(context, state.seller, id, claimed.is_repeat);
+  co_await charge_change(context, request, source, /*is_show=*/true, plan_bytes_of(state));
   co_return co_await respond_with_new(
       context, request, id,
       copy_show(context.call_by(state.seller), source.id, state, id, form.details));
@@ -84,6 +86,7 @@ Reply put_show(Context& context, const Request& request, const JsonValue& body) 
     co_await required_version(request, state);
     co_await refuse_organizer(context, show, form.details.organizer);
     co_await refuse_tax_without_invoices(context, state.seller, form.details);
+    co_await charge_change(context, request, show, /*is_show=*/true, request.body.size());
 
     const Show::Edit edit = form.edit_by(state.seller);
     const AskOptions options{context.deadline(), state.version};

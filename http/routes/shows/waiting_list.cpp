@@ -8,6 +8,7 @@
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/routes/shows/waiting_room.hpp"
+#include "http/routes/standing.hpp"
 
 namespace usher::http {
 namespace {
@@ -45,9 +46,11 @@ Reply get_waiting_place(Context& context, const Request&, const Session& session
 Reply post_waiting_place(Context& context, const Request& request, const Session& session,
                          const FoundShow& show, const JsonValue& body) {
   const auto wish = co_await read_wish(body);
-  const auto answer =
-      co_await join_waiting_list(context.call_by(session.user), show.id, wish.category,
-                                 wish.quantity, queue_token(request, show.id));
+  const auto standing = co_await standing_of(context, request, session.user);
+  const WantedPlace wanted{show.id,       wish.category,
+                           wish.quantity, queue_token(request, show.id),
+                           standing,      queued_visitor(context, request)};
+  const auto answer = co_await join_waiting_list(context.call_by(session.user), wanted);
   co_return waiting_place_response(201, answer);
 }
 

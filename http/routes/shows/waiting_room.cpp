@@ -2,12 +2,14 @@
 
 #include <utility>
 
+#include "actors/market/sales/checkout.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/standing.hpp"
 #include "http/views/json_views.hpp"
 
 namespace usher::http {
@@ -31,6 +33,7 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
     if (room.position > 0)
       json.field("position", room.position).field("estimatedWaitMs", room.wait_ms);
     if (is_waiting && room.position == 0) json.field("opensInMs", room.wait_ms);
+    if (room.is_on_standby) json.field("standby", true);
     if (room.place.may_order()) json.field("expiresAt", iso_time(room.place.until));
     if (!token.empty()) json.field("token", token).field("pollInMs", room.poll_ms);
     json.field("waiting", room.waiting).field("shopping", room.shopping).end_object();
@@ -46,8 +49,9 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
 // POST (join), GET (poll) and DELETE (leave) /api/shows/:id/queue  ->  200 | 401 | 404 | 503
 Reply queue(RoomAction action, Context& context, const Request& request, const Session& session,
             const ShowId& id) {
-  const auto visited = co_await context.market.rooms.visit(context.call_by(session.user), id,
-                                                           action, queue_token(request, id));
+  const auto standing = co_await standing_of(context, request, session.user);
+  const auto visited = co_await visit_room(context.call_by(session.user), id, action,
+                                           queue_token(request, id), standing);
   co_return place_response(context, id, visited);
 }
 

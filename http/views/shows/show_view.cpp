@@ -1,5 +1,6 @@
 #include "http/views/shows/show_view.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <set>
 
@@ -50,7 +51,8 @@ void begin_show_category(JsonWriter& json, const ShowView& view, std::size_t num
   json.key("totalPrice").raw(total_price_text(view, number));
   if (category.is_hidden) json.field("hidden", true);
   if (category.capacity) json.field("capacity", category.capacity);
-  if (!category.shares.empty()) json.field("sharesWith", owner.name);
+  if (!category.shares.empty()) json.field("sharesWith", view.name_of(quota.owner));
+  if (owner.is_hidden && !owner.capacity) json.field("planLabel", hidden_label(quota.owner));
   if (!owner.capacity) json.field("seats", quota.capacity);
   if (view.availability) json.field("available", view.counts_of(number).free);
   if (const auto accessible = view.counts_of(number).accessible)
@@ -96,6 +98,12 @@ std::vector<std::size_t> ShowView::categories() const {
           (!is_hidden || is_for_member || (code && covered[i])))
         seen.push_back(i);
   return seen;
+}
+
+std::string ShowView::name_of(std::size_t category) const {
+  const bool is_seen =
+      !show.categories[category].is_hidden || std::ranges::count(categories(), category) > 0;
+  return is_seen ? show.categories[category].name : hidden_label(category);
 }
 
 std::uint64_t ShowView::available() const {

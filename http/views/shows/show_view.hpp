@@ -24,12 +24,19 @@ struct ShowView {
   // The indexes of the categories that the reader sees. Hidden ones come last, so that the others
   // have the same positions for everybody.
   [[nodiscard]] std::vector<std::size_t> categories() const;
+  // The category's name, or hidden_label() if the reader does not see it.
+  [[nodiscard]] std::string name_of(std::size_t category) const;
   // Free places that the reader can order. Needs the availability.
   [[nodiscard]] std::uint64_t available() const;
 
   // Zero for a category that is newer than the availability.
   [[nodiscard]] QuotaCounts counts_of(std::size_t category) const;
 };
+
+// What a public seating plan calls a hidden category.
+[[nodiscard]] inline std::string hidden_label(std::size_t category) {
+  return "(hidden " + std::to_string(category) + ')';
+}
 
 // Every place is free, unless its mark takes it off sale. The categories still count those.
 [[nodiscard]] Availability availability_of_draft(const Show::State& show);

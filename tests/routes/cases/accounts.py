@@ -1,6 +1,8 @@
 """/api/users"""
+import subprocess
+
 from call import Call
-from route_case import PASSWORD, TITLE, longest_address
+from route_case import OPERATOR, PASSWORD, REASON, TITLE, User, longest_address
 
 LONGEST_PASSWORD = "\U0001f3ab" * 128
 
@@ -93,3 +95,59 @@ def confirm_address(shop):
     return Call(shop, {}, body={"token": shop.token(user, "Confirm")},
                 read=shop.reader("/api/users/me", user.session), wanted={"confirmed": True},
                 other={"token": "another"})
+
+
+def request_sign_in_link(shop):
+    shop, guest = shop.with_mail, User(longest_address(), "", {})
+    return Call(shop, {}, 202, body={"email": guest.email}, other={"email": longest_address()},
+                read=mail_counter(shop, guest, "Your sign-in link"), wanted=1, address=guest.email)
+
+
+def sign_in_by_link(shop):
+    shop, guest = shop.with_mail, User(longest_address(), "", {})
+    shop.node.post("/api/users/link", {"email": guest.email}, expect=202)
+    return Call(shop, {}, body={"token": shop.token(guest, "Your sign-in link")},
+                wanted={"email": guest.email, "orderIds": []})
+
+
+def add_guest_orders(shop):
+    call = sign_in_by_link(shop)
+    session = call.shop.node.post("/api/users/link/complete", call.body, expect=200).session
+    return Call(call.shop, session, wanted={"orderIds": []})
+
+
+def new_second_factor_secret(shop):
+    return Call(shop, shop.user().session, wanted={"uri": lambda uri: uri.startswith("otpauth:")})
+
+
+def enrolment(shop, user):
+    made = shop.node.post("/api/users/second-factor/secret", {}, user.session, 200).json
+    code = subprocess.check_output(["oathtool", "--totp", "--base32", made["secret"]], text=True)
+    return {"token": made["token"], "code": code.strip(), "password": PASSWORD}
+
+
+def enrol(shop, user):
+    """Renews the user's session, and returns a recovery code."""
+    answer = shop.node.post("/api/users/second-factor", enrolment(shop, user), user.session, 200)
+    user.session = answer.session
+    return answer.json["recoveryCodes"][0]
+
+
+def set_second_factor(shop):
+    user = shop.user()
+    return Call(shop, user.session, body=enrolment(shop, user),
+                read=signs_in(shop, user.email, PASSWORD), wanted=403)
+
+
+def remove_second_factor(shop):
+    user = shop.user()
+    body = {"password": PASSWORD, "secondFactor": enrol(shop, user)}
+    return Call(shop, user.session, 204, body=body, read=signs_in(shop, user.email, PASSWORD),
+                wanted=200)
+
+
+def remove_second_factor_as_operator(shop):
+    user = shop.user()
+    enrol(shop, user)
+    return Call(shop, OPERATOR, 204, (user.id,), body={"reason": REASON}, other={"reason": "Lost"},
+                read=signs_in(shop, user.email, PASSWORD), wanted=200)

@@ -2,10 +2,12 @@
 from call import Call, includes
 from route_case import OPERATOR, REASON, TITLE, longest_address
 
+from .accounts import enrol
+
 
 class Team:
-    def __init__(self, shop):
-        self.shop, self.session = shop, shop.user().session
+    def __init__(self, shop, owner=None):
+        self.shop, self.session = shop, (owner or shop.user()).session
         self.id = shop.node.post("/api/organisations", {"name": "Theatre"}, self.session).json["id"]
         self.path = f"/api/organisations/{self.id}"
 
@@ -114,3 +116,25 @@ def unblock_organisation(shop):
     team = Team(shop)
     shop.admin("POST", f"organisations/{team.id}/block", reason="fraud")
     return ruling(shop, team, {"blocked": False})
+
+
+def require_second_factor(shop):
+    owner = shop.user()
+    enrol(shop, owner)
+    return Team(shop, owner).write(204, body={"required": True}, other={"required": False},
+                                   wanted={"requiresSecondFactor": True})
+
+
+def list_organisation_log(shop):
+    team = Team(shop)
+    for _ in range(shop.most(99)):
+        team.add("invitations", email=longest_address())
+    return Call(shop, team.session, args=(team.id,), query="?limit=200",
+                wanted=[{"action": "invite", "role": "door"}] * shop.most(99))
+
+
+def give_back_organisation(shop):
+    team, owner = Team(shop), shop.user()
+    return Call(shop, OPERATOR, args=(team.id,), body={"email": owner.email, "reason": REASON},
+                read=shop.reader(team.path, owner.session),
+                wanted={"members": [{"userId": owner.id, "role": "owner"}]})

@@ -91,7 +91,7 @@ TEST_CASE_FIXTURE(Limited, "orders that ended unpaid count across shards") {
 TEST_CASE_FIXTURE(Limited, "an offer from a waiting list counts, although nobody requested it") {
   const UserId rival{"rival"};
   const OrderId all = hold(0, 6, rival);
-  REQUIRE(await(join_waiting_list(anywhere(), shows[0], "Floor", 6, "")));
+  REQUIRE(await(join_waiting_list(anywhere(), {shows[0], "Floor", 6})));
   maybe_replace_home();
   cancel(all, rival);
   CHECK(tries(1, 1) == "too_many_unpaid_places");
@@ -101,7 +101,7 @@ TEST_CASE("an offer still counts hours later at a new home, also without a limit
   Limited shop{1, /*repeated_holds_max=*/0};
   const UserId rival{"rival"};
   const OrderId all = shop.hold(0, 6, rival);
-  REQUIRE(shop.await(join_waiting_list(shop.anywhere(), shop.shows[0], "Floor", 6, "")));
+  REQUIRE(shop.await(join_waiting_list(shop.anywhere(), {shop.shows[0], "Floor", 6})));
   shop.cancel(all, rival);
   for (const auto& member : shop.members) member->world.jump(7'200'000);
   shop.replace_home();

@@ -62,6 +62,30 @@ Story change_an_address(Shop& shop) {
   co_return Done{};
 }
 
+// The same code arrives through two nodes, and again later. At most one of them is accepted.
+Story use_a_code_twice(Shop& shop) {
+  const UserId user = shop.any_person().id;
+  const auto account = co_await attempt(shop.client.call(user, request::find_account, user));
+  if (!account) co_return Done{};
+  const Account::Command set =
+      Account::SetSecondFactor{account->state.session_version, SecondFactor{"secret", {}}};
+  if (!account->state.second_factor)
+    co_await attempt(shop.client.call(user, request::change_account, user, set));
+  const Account::Command use = Account::UseCode{static_cast<std::uint64_t>(shop.now())};
+  const auto try_it = [](Shop& in, UserId by, Account::Command command, int& count) -> Story {
+    const auto used = co_await attempt(in.client.call(by, request::change_account, by, command));
+    if (used) ++count;
+    co_return Done{};
+  };
+  int accepted = 0;
+  co_await shop.client.both(try_it(shop, user, use, accepted), try_it(shop, user, use, accepted));
+  co_await shop.client.sleep(2'000);
+  co_await try_it(shop, user, use, accepted);
+  shop.expect(accepted <= 1, "accounts", "a code of " + user.text + " was accepted twice");
+  if (accepted == 1) shop.count("second factor used");
+  co_return Done{};
+}
+
 Story block_somebody(Shop& shop) {
   Person& person =
       shop.dice.one_in(2) ? shop.people[shop.dice.below(seller_count)] : shop.any_person();

@@ -169,12 +169,11 @@ Story use_waiting_list(Shop& shop) {
   const ShowFacts& show = any_show(shop);
   const WantedItem wish = any_item(shop.dice, show);
   const Allocator::Command leave = Allocator::LeaveList{buyer.id};
-  const std::string no_token;
+  const WantedPlace wanted{show.id, wish.category, wish.quantity};
   if (shop.dice.one_in(5))
     co_await attempt(shop.client.call(buyer.id, request::allocate, show.id, leave));
   else
-    co_await attempt(shop.client.call(buyer.id, join_waiting_list, show.id, wish.category,
-                                      wish.quantity, no_token));
+    co_await attempt(shop.client.call(buyer.id, join_waiting_list, wanted));
   co_return Done{};
 }
 

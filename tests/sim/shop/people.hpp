@@ -16,6 +16,7 @@ Story sign_everybody_up(Shop& shop);
 Story block_somebody(Shop& shop);  // until later, or until unblock()
 Story unblock(Shop& shop, Person& person);
 Story change_an_address(Shop& shop);
+Story use_a_code_twice(Shop& shop);
 Story close_an_account(Shop& shop);
 
 // ---- sellers.cpp

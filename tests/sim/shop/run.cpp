@@ -31,7 +31,7 @@ constexpr std::array activities{
     Activity{instruct_about_show, 900}, Activity{manage_season, 100},
     Activity{hold_seat, 150},           Activity{work_in_team, 40},
     Activity{sell_at_box_office, 40},   Activity{issue_invoices, 30},
-    Activity{message_holders, 200}};
+    Activity{message_holders, 200},     Activity{use_a_code_twice, 100}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 

@@ -17,6 +17,7 @@ Account::Decision handle(const Account::State* account, const Account::SignUp& s
        Account::DetailsSet{sign_up.registration->address, sign_up.email, sign_up.password_hash}},
       {}};
   if (sign_up.language) accepted.events.emplace_back(Account::LanguageSet{*sign_up.language});
+  if (sign_up.is_proved) accepted.events.emplace_back(Account::Proved{now});
   return accepted;
 }
 
@@ -50,6 +51,54 @@ Account::Decision handle(const Account::State* account, const Account::ChangeAdd
        Account::DetailsSet{change.address, change.email, account->password_hash},
        end_of_sessions(*account, now)},
       {}};
+}
+
+Account::Decision handle(const Account::State* account, const Account::Prove& prove, TimeMs now) {
+  if (!account || !account->is_active()) return reject(Rejection::not_found);
+  if (prove.session_version != account->session_version) return reject(Rejection::stale_version);
+  Accepted<Account::Event, Account::Effect> accepted;
+  if (account->is_proved) return accepted;
+  accepted.events.emplace_back(Account::Proved{now});
+  if (!prove.removes_password) return accepted;
+  accepted.events.emplace_back(Account::Updated{Account::Change::set_password, {}, now});
+  if (account->address)
+    accepted.events.emplace_back(Account::DetailsSet{*account->address, account->email, {}});
+  accepted.events.emplace_back(end_of_sessions(*account, now));
+  return accepted;
+}
+
+Account::Decision with_factor(std::optional<SecondFactor> factor) {
+  return Accepted<Account::Event, Account::Effect>{
+      {Account::SecondFactorChanged{std::move(factor)}}, {}};
+}
+
+Account::Decision handle(const Account::State* account, const Account::SetSecondFactor& set,
+                         TimeMs now) {
+  if (!account || account->closed) return reject(Rejection::not_found);
+  if (set.session_version != account->session_version) return reject(Rejection::stale_version);
+  if (!set.factor && !account->second_factor) return Accepted<Account::Event, Account::Effect>{};
+  auto decided = with_factor(set.factor);
+  decided->events.emplace_back(end_of_sessions(*account, now));
+  return decided;
+}
+
+Account::Decision handle(const Account::State* account, const Account::CountAttempt&, TimeMs now) {
+  if (!account || !account->second_factor) return reject(Rejection::wrong_second_factor);
+  SecondFactor factor = *account->second_factor;
+  if (factor.pause_ms(now) > 0) return reject(Rejection::second_factor_paused);
+  ++factor.attempts;
+  factor.attempted_at = now;
+  return with_factor(std::move(factor));
+}
+
+Account::Decision handle(const Account::State* account, const Account::UseCode& use, TimeMs) {
+  if (!account || !account->second_factor) return reject(Rejection::wrong_second_factor);
+  SecondFactor factor = *account->second_factor;
+  if (use.step <= factor.last_step && std::erase(factor.recovery_digests, use.recovery_digest) == 0)
+    return reject(Rejection::wrong_second_factor);
+  factor.last_step = std::max(factor.last_step, use.step);
+  factor.attempts = 0;
+  return with_factor(std::move(factor));
 }
 
 Account::Decision handle(const Account::State* account, const Account::FinishClosing& finish,
@@ -146,6 +195,8 @@ void close(Account::State& account) {
   account.email.clear();
   account.password_hash.clear();
   account.address.reset();
+  account.is_proved.reset();
+  account.second_factor.reset();
 }
 
 void forget_address(Account::State& account) {
@@ -218,6 +269,14 @@ void apply(Account::State& account, const Account::LanguageSet& e) {
 void apply(Account::State& account, const Account::AliasAdded& e) {
   if (!account.aliases) account.aliases.emplace();
   account.aliases->push_back(e.alias);
+}
+void apply(Account::State& account, const Account::Proved&) {
+  if (account.closed) return;  // its details have been erased since
+  account.confirmed = true;
+  account.is_proved = true;
+}
+void apply(Account::State& account, const Account::SecondFactorChanged& e) {
+  if (!account.closed) account.second_factor = e.factor;
 }
 void apply(Account::State& account, const Account::SignedOut& e) {
   account.session_version = e.session_version;

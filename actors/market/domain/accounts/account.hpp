@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/domain/accounts/second_factor.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
@@ -75,6 +76,7 @@ struct Account {
     AddedField<std::string, 13> language = {};
     // An alias is no user. It holds an address in that address's slot for an account elsewhere.
     AddedField<UserId, 13> alias_of = {};
+    AddedField<bool, 14> is_proved = {};  // true or empty: by a mailed link, without a password
     bool operator==(const SignUp&) const = default;
   };
   // Ends every session that was given out so far, on all devices. Two clients may ask with sessions
@@ -129,8 +131,34 @@ struct Account {
     std::string checked_hash;
     bool operator==(const ChangeAddress&) const = default;
   };
-  using Command = std::variant<SignUp, SignOut, Update, FinishClosing, Remind, SetLanguage,
-                               AddAlias, ChangeAddress>;
+  // The sender has seen a mailed link, and either the account's password or one of its sessions.
+  // Without those it must remove the password, which ends every session.
+  struct Prove {
+    static constexpr std::uint16_t since = 14;
+    std::uint64_t session_version = 0;  // as the sender has read it; otherwise stale_version
+    bool removes_password = false;
+    bool operator==(const Prove&) const = default;
+  };
+  struct SetSecondFactor {  // ends every session
+    static constexpr std::uint16_t since = 14;
+    std::uint64_t session_version = 0;   // as in Prove
+    std::optional<SecondFactor> factor;  // nullopt removes it
+    bool operator==(const SetSecondFactor&) const = default;
+  };
+  // Comes before a code from the app is checked, so that concurrent guesses all count.
+  struct CountAttempt {
+    static constexpr std::uint16_t since = 14;
+    bool operator==(const CountAttempt&) const = default;
+  };
+  struct UseCode {  // either the time step of a code that the sender has checked, or a digest
+    static constexpr std::uint16_t since = 14;
+    std::uint64_t step = 0;
+    std::string recovery_digest = {};
+    bool operator==(const UseCode&) const = default;
+  };
+  using Command =
+      std::variant<SignUp, SignOut, Update, FinishClosing, Remind, SetLanguage, AddAlias,
+                   ChangeAddress, Prove, SetSecondFactor, CountAttempt, UseCode>;
 
   struct SignedUp {
     UserId user;
@@ -178,8 +206,16 @@ struct Account {
     UserId alias;
     bool operator==(const AliasAdded&) const = default;
   };
+  struct Proved {
+    TimeMs at = 0;
+    bool operator==(const Proved&) const = default;
+  };
+  struct SecondFactorChanged {
+    std::optional<SecondFactor> factor;
+    bool operator==(const SecondFactorChanged&) const = default;
+  };
   using Event = std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased,
-                             ClosingFinished, LanguageSet, AliasAdded>;
+                             ClosingFinished, LanguageSet, AliasAdded, Proved, SecondFactorChanged>;
 
   struct Closing {
     TimeMs grace_until = 0;
@@ -204,7 +240,12 @@ struct Account {
     AddedField<UserId, 13> alias_of = {};
     AddedField<std::vector<UserId>, 13> aliases = {};  // oldest first; never an empty list
     AddedField<TimeMs, 13> address_changed_at = {};
+    // True or empty: whoever can sign in also reads the address's mail. `confirmed` says less,
+    // because the address's owner may have confirmed somebody else's sign-up.
+    AddedField<bool, 14> is_proved = {};
+    AddedField<SecondFactor, 14> second_factor = {};
     bool operator==(const State&) const = default;
+    [[nodiscard]] bool has_password() const { return !password_hash.empty(); }
     [[nodiscard]] bool is_active() const { return !blocked && !closed; }
     // Not while the address names the stream.
     [[nodiscard]] bool can_change_address() const {

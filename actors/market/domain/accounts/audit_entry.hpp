@@ -1,11 +1,14 @@
-// One action of the operator, with its reason. It is written once and never changes.
+// One action of the operator, with its reason, or of an organisation's member. It is written once
+// and never changes.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include "actors/market/domain/permission.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -36,8 +39,21 @@ enum class AuditAction : std::uint8_t {
   erase_contact,
   search_orders,
   change_identity,
+  remove_second_factor,  // this and the rest need cluster version 14
+  give_back_organisation,
+  by_member,  // see MemberAction
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::change_identity; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::by_member; }
+
+// An entry of an organisation's own log.
+struct MemberAction {
+  UserId seller;
+  std::string name;                     // such as "cancel_show"
+  UserId user;                          // empty for an API key and for the operator
+  std::string key = {};                 // the API key's id
+  std::optional<MemberRole> role = {};  // that the action grants
+  bool operator==(const MemberAction&) const = default;
+};
 
 struct AuditEntry {
   using Key = AuditId;
@@ -48,6 +64,7 @@ struct AuditEntry {
     std::string reason;
     std::string client;  // the operator's network address
     TimeMs at = 0;
+    AddedField<MemberAction, 14> member = {};
     bool operator==(const State&) const = default;
   };
   struct Record {

@@ -47,7 +47,12 @@ std::string_view name_of(MailKind kind) {
                                 "chargeback_reversed",
                                 "proceeds_withheld",
                                 "tickets_restated",
-                                "resale_restated"};
+                                "resale_restated",
+                                "second_factor_set",
+                                "second_factor_removed",
+                                "organisation_notice",
+                                "tickets_redirected",
+                                "sign_in_link"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -12,6 +12,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/permission.hpp"
 #include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
@@ -65,15 +66,30 @@ enum class MailKind : std::uint8_t {
   proceeds_withheld,    // to the reseller: order id, title, amount (the total, which may be 0)
   tickets_restated,     // after a restore, to a holder, with the PDF: order id, title
   resale_restated,      // after a restore, to the reseller: order id, title
+  // The rest need cluster version 14.
+  second_factor_set,
+  second_factor_removed,
+  organisation_notice,  // to an owner: title (its name), notice
+  // These two go to the mail's own address.
+  tickets_redirected,  // to a guest's former address: order id, title
+  sign_in_link,        // until, language; for a free order also its id, title and answer_by
 };
-constexpr MailKind last_of(MailKind) { return MailKind::resale_restated; }
+constexpr MailKind last_of(MailKind) { return MailKind::sign_in_link; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
 [[nodiscard]] constexpr bool is_urgent(MailKind kind) {
   return kind == MailKind::reset_password || kind == MailKind::password_changed ||
          kind == MailKind::waiting_list_offer || kind == MailKind::change_address ||
-         kind == MailKind::address_notice;
+         kind == MailKind::address_notice || kind == MailKind::second_factor_set ||
+         kind == MailKind::second_factor_removed;
+}
+
+// A seller can cause it for many people at once, so it must not hold up a buyer's tickets.
+[[nodiscard]] constexpr bool comes_in_bulk(MailKind kind) {
+  return kind == MailKind::message || kind == MailKind::show_changed ||
+         kind == MailKind::show_cancelled || kind == MailKind::resale_cancelled ||
+         kind == MailKind::refund || kind == MailKind::invitation;
 }
 
 // It tells a buyer about tickets or money, so the limit per address delays it instead of dropping
@@ -82,7 +98,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::resale_restated; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
-         kind == MailKind::ticket_voided || kind >= MailKind::charged_back ||
+         kind == MailKind::ticket_voided ||
+         (kind >= MailKind::charged_back && kind != MailKind::sign_in_link) ||
          (kind >= MailKind::resale_undone && kind != MailKind::invitation && kind < MailKind::gift);
 }
 
@@ -104,6 +121,30 @@ constexpr MailKind last_of(MailKind) { return MailKind::resale_restated; }
   return by_payout ? MailKind::resale_reverted : MailKind::resale_lost;
 }
 
+// Something that has granted access to an organisation, or could redirect its money.
+struct OwnerNotice {
+  // Persisted: never renumber.
+  enum class What : std::uint8_t {
+    invited = 1,
+    joined,
+    role_changed,
+    removed,
+    ownership_ended,  // of the recipient
+    key_added,
+    staff_link_added,
+    payouts_opened,
+    invoice_details_changed,
+    second_factor_optional,
+  };
+  UserId seller;
+  What what = What::invited;
+  std::optional<MemberRole> role = {};
+  bool operator==(const OwnerNotice&) const = default;
+};
+constexpr OwnerNotice::What last_of(OwnerNotice::What) {
+  return OwnerNotice::What::second_factor_optional;
+}
+
 struct MailRequest {
   MailKind kind = MailKind::confirmation;
   UserId to = {};
@@ -118,8 +159,22 @@ struct MailRequest {
   AddedField<bool, 13> is_inquiry = {};   // true or empty
   AddedField<bool, 13> is_appeal = {};    // true or empty
   AddedField<bool, 13> is_not_owed = {};  // true or empty: the shop does not repeat the refund
+  AddedField<bool, 14> is_bulk = {};      // true or empty: it waits for all other mail
+  AddedField<bool, 14> is_repeat = {};    // true or empty: the order's confirmation was sent before
+  AddedField<OwnerNotice, 14> notice = {};
+  AddedField<std::string, 14> language = {};
   bool operator==(const MailRequest&) const = default;
 };
+
+// The queues of the outbox. Persisted in its keys: never renumber. Anybody can ask for a sign-in
+// link, so those have a lane of their own.
+enum class MailLane : std::uint8_t { urgent = 0, ordinary = 1, links = 2, bulk = 3 };
+
+[[nodiscard]] inline MailLane lane_of(const MailRequest& request) {
+  if (request.is_bulk) return MailLane::bulk;
+  if (request.kind == MailKind::sign_in_link) return MailLane::links;
+  return is_urgent(request.kind) ? MailLane::urgent : MailLane::ordinary;
+}
 
 // Persisted: never renumber.
 enum class MailOutcome : std::uint8_t {

@@ -107,6 +107,8 @@ Org::Decision handle(const Org::State& org, const Org::Join& join, TimeMs now) {
   if (!invitation || now >= invitation->until || org.has_blocked(invitation->by))
     return reject(Rejection::invalid_invitation);
   if (org.is_blocked()) return reject(Rejection::organisation_blocked);
+  if (join.address && mailbox_name(*join.address) != mailbox_name(invitation->email))
+    return reject(Rejection::invitation_for_another);
   return Change{org, now}
       .record(Org::MemberSet{{join.user, invitation->role, now}})
       .end_invitations([&](const Org::Invitation& each) { return each.id == join.invitation; })
@@ -191,6 +193,45 @@ Org::Decision handle(const Org::State& org, const Org::Remind&, TimeMs now) {
       .finish();
 }
 
+Org::Decision handle(const Org::State& org, const Org::RequireSecondFactor& require, TimeMs now) {
+  if (const auto why = why_not_managed(org, require.by)) return reject(*why);
+  if (require.is_required == org.needs_second_factor.has_value()) return unchanged();
+  return Change{org, now}.record(Org::RequirementSet{require.is_required}).finish();
+}
+
+Org::Decision handle(const Org::State& org, const Org::Distrust& distrust, TimeMs now) {
+  Change change{org, now};
+  change.end_invitations([&](const Org::Invitation& each) { return each.by == distrust.user; });
+  if (!distrust.has_changed_hands) return change.finish();
+  change.end_grants_of(distrust.user);
+  for (const Org::Member& member : org.members)
+    if (org.seller == distrust.user && member.user != distrust.user)
+      change.record(Org::MemberRemoved{member.user}).end_grants_of(member.user);
+  return change.finish();
+}
+
+Org::Decision handle(const Org::State& org, const Org::GiveBack& give, TimeMs now) {
+  if (org.standing.is_dissolved) return reject(Rejection::not_found);
+  if (org.is_personal && give.user != org.seller) return reject(Rejection::last_owner);  // G1
+  Change change{org, now};
+  const Org::Member* known = org.member(give.user);
+  if (!known || known->role != MemberRole::owner)
+    change.record(Org::MemberSet{{give.user, MemberRole::owner, known ? known->since : now}});
+  for (const Org::Member& member : org.members) {
+    if (member.role == MemberRole::owner && member.user != give.user)
+      change.record(Org::MemberRemoved{member.user});
+    change.end_grants_of(member.user);
+  }
+  Org::Standing standing = org.standing;
+  if (std::exchange(standing.is_owner_blocked, false))
+    change.record(Org::StandingChanged{standing});
+  return change.finish();
+}
+
+void fold(Org::State& org, const Org::RequirementSet& event) {
+  org.needs_second_factor.reset();
+  if (event.needs_second_factor) org.needs_second_factor = true;
+}
 void fold(Org::State& org, const Org::Founded& event) {
   org.seller = event.seller;
   org.name = event.name;

@@ -99,6 +99,7 @@ struct Organisation {
   struct Join {  // it changes nothing for somebody who is a member already
     UserId user;
     InvitationId invitation;
+    AddedField<std::string, 14> address = {};  // the user's, if it must be the invited one
     bool operator==(const Join&) const = default;
   };
   struct SetRole {
@@ -134,8 +135,29 @@ struct Organisation {
     ReminderName name = ReminderName::invitation;
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<Found, Rename, Invite, Disinvite, Join, SetRole, Remove, AddKey,
-                               RevokeKey, Rule, NoteBlock, Remind>;
+  struct RequireSecondFactor {
+    static constexpr std::uint16_t since = 14;
+    UserId by;
+    bool is_required = false;
+    bool operator==(const RequireSecondFactor&) const = default;
+  };
+  // Somebody else may have used the account, so its open invitations end. If it has changed hands,
+  // so do its API keys, and the other members of its own organisation are removed.
+  struct Distrust {
+    static constexpr std::uint16_t since = 14;
+    UserId user;
+    bool has_changed_hands = false;
+    bool operator==(const Distrust&) const = default;
+  };
+  struct GiveBack {  // by the operator: the user replaces all owners, and every key and invitation
+                     // ends
+    static constexpr std::uint16_t since = 14;
+    UserId user;
+    bool operator==(const GiveBack&) const = default;
+  };
+  using Command =
+      std::variant<Found, Rename, Invite, Disinvite, Join, SetRole, Remove, AddKey, RevokeKey, Rule,
+                   NoteBlock, Remind, RequireSecondFactor, Distrust, GiveBack>;
 
   struct Founded {
     UserId seller;
@@ -186,8 +208,13 @@ struct Organisation {
     Standing standing;
     bool operator==(const StandingChanged&) const = default;
   };
-  using Event = std::variant<Founded, Renamed, MemberSet, MemberRemoved, Invited, InvitationEnded,
-                             AddressSet, AddressesErased, KeyAdded, KeyRevoked, StandingChanged>;
+  struct RequirementSet {
+    bool needs_second_factor = false;
+    bool operator==(const RequirementSet&) const = default;
+  };
+  using Event =
+      std::variant<Founded, Renamed, MemberSet, MemberRemoved, Invited, InvitationEnded, AddressSet,
+                   AddressesErased, KeyAdded, KeyRevoked, StandingChanged, RequirementSet>;
 
   struct State {
     UserId seller;
@@ -198,7 +225,8 @@ struct Organisation {
     std::vector<TimeMs> invited_at;  // of the last invitations_per_day_max
     std::vector<ApiKey> keys;
     Standing standing;
-    bool is_personal = false;  // a user's own
+    bool is_personal = false;                       // a user's own
+    AddedField<bool, 14> needs_second_factor = {};  // true or empty
     bool operator==(const State&) const = default;
 
     [[nodiscard]] const Member* member(const UserId& user) const;

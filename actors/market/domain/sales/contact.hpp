@@ -21,7 +21,7 @@ struct Contact {
 // What an order keeps of a guest who placed it online, also after it has joined an account.
 struct OnlineGuest {
   std::string language = {};
-  UserId network = {};  // all guests at one network address, for the limits on unpaid orders
+  UserId network = {};  // its pool for the limits on unpaid orders; usually its network address
   TimeMs link_at = 0;   // when its link was last replaced
   bool operator==(const OnlineGuest&) const = default;
 };

@@ -70,6 +70,7 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   }
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
+  if (order.awaits_proof() && !start.has_proof) return reject(Rejection::address_unconfirmed);
   if (order.is_free() || (start.books && start.books->counter))
     return accept(paid_without_gateway(order.buyer, start, now));
   return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,

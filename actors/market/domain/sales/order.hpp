@@ -93,9 +93,10 @@ struct Order {
   struct StartPayment {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
-    std::string token;                 // a card token or a payment method
-    PaymentTerms terms = {};           // set by OrderService::pay
-    AddedField<Books, 13> books = {};  // likewise
+    std::string token;                    // a card token or a payment method
+    PaymentTerms terms = {};              // set by OrderService::pay
+    AddedField<Books, 13> books = {};     // likewise
+    AddedField<bool, 14> has_proof = {};  // true or empty: see OrderCounting::needs_proof
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {
@@ -632,6 +633,15 @@ struct Order {
     [[nodiscard]] bool awaits_clearing() const;
     [[nodiscard]] std::optional<TimeMs> release_at() const;  // while its proceeds are held
     [[nodiscard]] bool is_free() const { return (show || resale) && total() == Money{}; }
+    [[nodiscard]] bool awaits_proof() const {
+      return status == Status::created && show && show->counting && show->counting->needs_proof;
+    }
+    // Whose allowance it uses besides its buyer's, while it is unpaid. It may be null.
+    [[nodiscard]] const UserId* pool() const {
+      if (guest) return &guest->network;
+      const bool has_pool = show && show->counting && !show->counting->pool.text.empty();
+      return has_pool ? &show->counting->pool : nullptr;
+    }
     // Who gets the money. Null for the first sale of a standalone ticket: ask the ticket.
     [[nodiscard]] const UserId* payee() const;
     [[nodiscard]] SaleAmounts amounts() const;  // all zero unless complete

@@ -36,6 +36,14 @@ struct UsedCode {
   bool operator==(const UsedCode&) const = default;
 };
 
+// How an order counts towards the limits (docs/reference/allowances.md).
+struct OrderCounting {
+  UserId pool = {};          // of an account's order; a guest's is OnlineGuest::network
+  UserId visitor = {};       // a keyed hash of the guest's session, which a payment makes trusted
+  bool needs_proof = false;  // it is free, and is not completed until the address is proved
+  bool operator==(const OrderCounting&) const = default;
+};
+
 struct OrderedShow {
   ShowId id;
   UserId seller;
@@ -44,6 +52,7 @@ struct OrderedShow {
   bool is_offer = false;              // placed for a buyer on the waiting list
   AddedField<std::uint64_t, 13> tax_rate = {};
   AddedField<UsedCode, 13> code = {};
+  AddedField<OrderCounting, 14> counting = {};
   bool operator==(const OrderedShow&) const = default;
 
   // Rounds the tax once, for the total, and spreads it over the seats.

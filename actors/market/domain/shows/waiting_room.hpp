@@ -7,6 +7,7 @@
 #include <optional>
 #include <variant>
 
+#include "actors/runtime/model/added_field.hpp"
 #include "base/ids.hpp"
 
 namespace usher {
@@ -46,6 +47,12 @@ struct WaitingRoom {
       return stage == Stage::shopping || stage == Stage::ordered;
     }
   };
+  // Visitors who count together: the unproved ones of a network, or those with one mailbox.
+  struct Pool {
+    std::uint64_t id = 0;  // a keyed hash
+    bool is_network = false;
+    bool operator==(const Pool&) const = default;
+  };
   struct Visit {
     Action action = Action::check;
     // A keyed hash of show and user. It breaks ties in `arrival`, which shuffles the early visitors
@@ -53,6 +60,7 @@ struct WaitingRoom {
     std::uint64_t visitor = 0;
     std::optional<Place> claimed;  // from a token; used only if the room does not know the visitor
     Rules rules;
+    AddedField<Pool, 14> pool = {};
     bool operator==(const Visit&) const = default;
   };
   using Command = std::variant<Visit>;
@@ -65,6 +73,8 @@ struct WaitingRoom {
     DurationMs poll_ms = 0;
     std::uint64_t waiting = 0;
     std::uint64_t shopping = 0;
+    // True or empty: the visitor's pool has its share of the line, so the visitor waits outside it.
+    AddedField<bool, 14> is_on_standby = {};
     bool operator==(const State&) const = default;
   };
 };

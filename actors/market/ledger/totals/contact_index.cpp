@@ -61,8 +61,16 @@ std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
       std::ranges::max(words, {}, [](const std::string& word) { return word.size(); });
   std::set<OrderId> found;
   std::size_t examined = 0;
+  // A domain has several spellings, so the caller compares that.
+  const std::string local_part = ' ' + wanted.substr(0, wanted.rfind('@') + 1);
   const auto look_in = [&](const Words& known) {
     const auto first = known.lower_bound({longest, OrderId{}});
+    if (search.is_address) {
+      for (auto each = first; each != known.end() && each->first == longest; ++each)
+        if ((' ' + orders_.at(each->second).text).find(local_part) != std::string::npos)
+          found.insert(each->second);
+      return;
+    }
     auto each = known.lower_bound({longest + '\xff', OrderId{}});  // no text has this byte
     while (each != first && found.size() < search.found_max && examined++ < examined_max) {
       const OrderId& order = (--each)->second;

@@ -20,6 +20,7 @@ struct ContactSearch {
   std::string text;
   std::optional<Slot> slot;  // of the only show that matters
   std::size_t found_max = 0;
+  bool is_address = false;  // the text is a whole address, and no order with it may be missed
 };
 
 class ContactIndex {

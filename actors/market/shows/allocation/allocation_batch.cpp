@@ -253,9 +253,12 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
     if (const auto ticket = transaction_.seen<Ticket>(*id).state; ticket && ticket->resale)
       return hold_resale(request, hold, *id);
   auto picks = stock_->inventory.claim(hold, now_);
-  if (picks)
-    return plan({hold.order, hold.buyer, now_ + hold.hold_ms, *std::move(picks), &request});
-  request.answer.emplace(tl::unexpected(std::move(picks.error())));
+  if (!picks) {
+    request.answer.emplace(tl::unexpected(std::move(picks.error())));
+    return;
+  }
+  stock_->inventory.note_ties(hold);
+  plan({hold.order, hold.buyer, now_ + hold.hold_ms, *std::move(picks), &request});
 }
 
 std::optional<TicketId> AllocationBatch::sold_ticket_in(const Allocator::Hold& hold) const {
@@ -293,6 +296,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
     return;
   }
   stage_ticket(id, reserve);
+  stock_->inventory.note_ties(hold);
   const auto& reserved = std::get<Ticket::ResaleReserved>(decided->events.front());
   auto answer = std::make_shared<Allocator::State>();
   answer->order = Order::evolve(nullptr, placed_by(id, reserved, ticket.version));
@@ -360,7 +364,8 @@ bool AllocationBatch::stage_order(const Placement& placement) {
             .has_value();
   INVARIANT(is_accepted);
 
-  if (hold && (hold->counter || transaction_.seen<Order>(id).state->is_free()))
+  const auto placed = transaction_.seen<Order>(id).state;
+  if (hold && (hold->counter || (placed->is_free() && !placed->awaits_proof())))
     complete_at_once(placement, hold->counter ? &*hold->counter : nullptr);
   return true;
 }

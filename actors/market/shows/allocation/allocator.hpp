@@ -116,6 +116,9 @@ struct Allocator {
     AddedField<GuestDetails, 13> guest = {};
     AddedField<bool, 13> is_confirmed = {};  // true or empty: the buyer's address was checked
     AddedField<ShopFileId, 13> terms = {};   // that the buyer has accepted
+    AddedField<OrderCounting, 14> counting = {};
+    // Hashes of the buyer's session and mailbox. Buyers who share one also share the show's limit.
+    AddedField<std::vector<std::uint64_t>, 14> ties = {};
 
     [[nodiscard]] const UserId& counted_as() const { return guest ? guest->counted_as : buyer; }
   };

@@ -233,8 +233,7 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
   if (auto within = check_order_size(more); !within) return within;
   const std::uint64_t limit = show_.details.limit_per_buyer;
   if (limit == 0) return {};
-  const auto found = buyers_.find(buyer.text);
-  const std::uint64_t has = found == buyers_.end() ? 0 : found->second.tickets;
+  const std::uint64_t has = counts_of(buyer.text).tickets;
   if (has + more <= limit) return {};
   const Phrase message =
       has > 0 ? phrase("This show allows {0} per buyer, and you have {1}", tickets_text(limit), has)
@@ -242,15 +241,34 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
   return rejected_as(Rejection::buyer_limit, message);
 }
 
+Inventory::Buyer Inventory::counts_of(const std::string& buyer) const {
+  const auto found = buyers_.find(buyer);
+  return found == buyers_.end() ? Buyer{} : found->second;
+}
+
+// Anybody can type an address, so a guest is never told what it holds.
 Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
-  if (auto within = check_limit(hold.counted_as(), count); !within) return within;
-  const auto found = buyers_.find(hold.counted_as().text);
-  const Buyer buyer = found == buyers_.end() ? Buyer{} : found->second;
+  if (auto within = hold.guest ? check_order_size(count) : check_limit(hold.buyer, count); !within)
+    return within;
+  const Buyer buyer = counts_of(hold.counted_as().text);
+  std::uint64_t has = buyer.tickets;
+  if (hold.ties)
+    for (const std::string& other : ties_.others(*hold.ties, hold.counted_as().text))
+      has += counts_of(other).tickets;
+  if (const std::uint64_t limit = show_.details.limit_per_buyer; limit != 0 && has + count > limit)
+    return rejected_as(Rejection::buyer_limit,
+                       phrase("This show allows {0} per buyer", tickets_text(limit)));
   if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
     return rejected_as(Rejection::too_many_reservations);
   if (hold.unpaid_places_max && buyer.unpaid + count > *hold.unpaid_places_max)
-    return too_many_unpaid(*hold.unpaid_places_max, buyer.unpaid);
+    return too_many_unpaid(*hold.unpaid_places_max, hold.guest ? 0 : buyer.unpaid);
   return {};
+}
+
+void Inventory::note_ties(const Allocator::Hold& hold) {
+  if (!hold.ties || show_.details.limit_per_buyer == 0) return;
+  ties_.add(*hold.ties, hold.counted_as().text);
+  ties_.prune([this](const std::string& buyer) { return buyers_.contains(buyer); });
 }
 
 Answered<void> Inventory::check_resale(const Allocator::Hold& hold, const Ticket::State& ticket,
@@ -450,7 +468,7 @@ std::size_t Inventory::bytes() const {
   constexpr std::size_t entry_bytes = 128, category_bytes = 512;
   return sizeof(Inventory) + plan_bytes_ + places_.bytes() + show_.details.description.size() +
          categories_.size() * category_bytes +
-         (buyers_.size() + live_orders_.size() + 2 * resales_.size()) * entry_bytes;
+         (buyers_.size() + ties_.size() + live_orders_.size() + 2 * resales_.size()) * entry_bytes;
 }
 
 OrderedSeat Inventory::describe(const Pick& pick) const {

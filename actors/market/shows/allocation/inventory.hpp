@@ -12,6 +12,7 @@
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/market/shows/allocation/buyer_ties.hpp"
 #include "actors/market/shows/allocation/sparse_array.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
 
@@ -39,6 +40,9 @@ class Inventory {
   void note_ticket(std::uint64_t place) { places_.edit(place).has_ticket = true; }
   // Marks places for all items as held by the order, or changes nothing.
   [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
+
+  // Call it once the hold has its places.
+  void note_ties(const Allocator::Hold& hold);
 
   // The seat that a ticket of this category would have after a move. It changes nothing.
   [[nodiscard]] Answered<Pick> move_target(const TicketId& seat, std::size_t category) const;
@@ -120,6 +124,7 @@ class Inventory {
     TimeMs deadline;
   };
 
+  [[nodiscard]] Buyer counts_of(const std::string& buyer) const;
   [[nodiscard]] std::size_t quota_at(std::uint64_t place) const;
   void occupy(const Pick& pick, Use use, const Taker& taker);
   void vacate(std::uint64_t index);
@@ -147,6 +152,7 @@ class Inventory {
   std::string free_seats_;           // see Availability
   std::vector<bool> is_accessible_;  // by seat
   Buyers buyers_;
+  BuyerTies ties_;
   std::unordered_map<OrderId, LiveOrder> live_orders_;
   std::unordered_map<std::uint64_t, std::vector<ResaleOrder>> resales_;  // by place
   std::size_t plan_bytes_ = 0;

@@ -1,5 +1,6 @@
 #include "actors/market/shows/allocation/order_terms.hpp"
 
+#include <algorithm>
 #include <string>
 
 namespace usher {
@@ -56,6 +57,11 @@ OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold
   }
   if (pricing.tax) ordered.add_tax(pricing.tax->rate);
   if (grant) ordered.code = grant->code;
+  if (hold && hold->counting) {
+    ordered.counting = hold->counting;
+    ordered.counting->needs_proof &= std::ranges::all_of(
+        ordered.seats, [](const OrderedSeat& seat) { return seat.price == Money{}; });
+  }
   return ordered;
 }
 

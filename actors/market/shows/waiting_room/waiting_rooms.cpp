@@ -34,8 +34,8 @@ struct WaitingRooms::Visited {
   std::uint64_t visitor = 0;
 };
 
-auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
-                         std::string token) const -> Task<Visited> {
+auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action, std::string token,
+                         CallerStanding standing) const -> Task<Visited> {
   const auto show = co_await call.market.shows.get_cached(id);
   Visited visited{show.state};
   const TimeMs now = call.market.now();
@@ -51,6 +51,9 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   const RoomId room{id.bytes()};
   visited.visitor = visitor_id(options_.token_key, room, call.user());
   WaitingRoom::Visit command{action, visited.visitor, {}, rules_of(options_.rules, *show.state)};
+  if (standing.kind != CallerStanding::Kind::unjudged)
+    command.pool = WaitingRoom::Pool{visitor_id(options_.token_key, room, standing.pool),
+                                     standing.is_unproved()};
   if (!token.empty())
     command.claimed = read_place_token(options_.token_key, command.visitor, token, now);
   const auto reply = co_await ask_aggregate<WaitingRoom>(door_, room, command, call.ask_options());
@@ -59,8 +62,8 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
 }
 
 Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Action action,
-                                    std::string token) const {
-  const auto visited = co_await enter(call, id, action, std::move(token));
+                                    std::string token, CallerStanding standing) const {
+  const auto visited = co_await enter(call, id, action, std::move(token), std::move(standing));
   RoomVisit result{visited.room, {}};
   if (result.room && result.room->place.stage != WaitingRoom::Stage::outside)
     result.token =
@@ -69,7 +72,9 @@ Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Act
 }
 
 Task<bool> WaitingRooms::require_admission(Invocation call, ShowId id, std::string token) const {
-  const auto visited = co_await enter(call, id, WaitingRoom::Action::check, std::move(token));
+  const CallerStanding unjudged;
+  const auto visited =
+      co_await enter(call, id, WaitingRoom::Action::check, std::move(token), unjudged);
   if (!visited.room || visited.room->place.may_order()) co_return visited.room != nullptr;
   Phrase message = phrase("This show has a waiting room. Join its queue and wait for your turn");
   const Show::Details& details = visited.show->details;
@@ -81,7 +86,7 @@ Task<bool> WaitingRooms::require_admission(Invocation call, ShowId id, std::stri
 
 // If this is lost, the slot is freed when the user stops polling.
 void WaitingRooms::note_order_placed(const Invocation& call, ShowId id) const {
-  enter(call, id, WaitingRoom::Action::finish, {}).start([](const Answered<Visited>&) {});
+  enter(call, id, WaitingRoom::Action::finish, {}, {}).start([](const Answered<Visited>&) {});
 }
 
 }  // namespace usher

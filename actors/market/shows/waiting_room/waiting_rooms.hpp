@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "actors/market/core/standing.hpp"
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/market/market.hpp"
@@ -29,8 +30,8 @@ class WaitingRooms {
   WaitingRooms(Door& door, WaitingRoomOptions options)
       : door_(door), options_(std::move(options)) {}
 
-  Task<RoomVisit> visit(Invocation call, ShowId id, WaitingRoom::Action action,
-                        std::string token) const;
+  Task<RoomVisit> visit(Invocation call, ShowId id, WaitingRoom::Action action, std::string token,
+                        CallerStanding standing) const;
   // Rejected as waiting_room if the show has a room that has not admitted the caller. Gives whether
   // the show has a room.
   Task<bool> require_admission(Invocation call, ShowId id, std::string token) const;
@@ -39,8 +40,8 @@ class WaitingRooms {
 
  private:
   struct Visited;
-  Task<Visited> enter(Invocation call, ShowId id, WaitingRoom::Action action,
-                      std::string token) const;
+  Task<Visited> enter(Invocation call, ShowId id, WaitingRoom::Action action, std::string token,
+                      CallerStanding standing) const;
 
   Door& door_;
   const WaitingRoomOptions options_;

@@ -1,0 +1,42 @@
+// Who counts as one caller for the limits (docs/reference/allowances.md).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/standing.hpp"
+#include "http/routes/context.hpp"
+
+namespace usher::http {
+
+// ShopRules::counts_by_proof, once every node knows it.
+[[nodiscard]] bool counts_by_proof(const Context& context);
+
+// The pool of the request's network address.
+[[nodiscard]] UserId network_pool(const Context& context, const Request& request);
+// `caller` may be an account, a visitor or a guest. The last two are proved if the request also
+// has the session of a confirmed account.
+RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller);
+// See Allocator::Hold::ties. `typed_address` is a guest's, or empty.
+[[nodiscard]] std::vector<std::uint64_t> ties_of(const Context& context, const Request& request,
+                                                 const CallerStanding& standing,
+                                                 const std::optional<UserId>& visitor,
+                                                 const std::string& typed_address);
+
+// The mailbox of a session whose token says that it is confirmed, or else the network address. It
+// reads no account.
+[[nodiscard]] std::string caller_key(const Context& context, const Request& request);
+
+// Counts the request towards Allowance::requests. Gives the seconds to wait if that is used up.
+[[nodiscard]] std::optional<int> refuse_request(Context& context, const Request& request);
+// The request has admitted or sold a ticket, so its credentials no longer share their network's
+// requests on this node.
+void note_staff(Context& context, const Request& request);
+
+// 429 if the seller waits for approval, and the caller has less than `cost` left of this allowance.
+RouteTask<> charge_unapproved(Context& context, const Request& request, UserId seller,
+                              Allowance allowance, std::size_t cost = 1);
+
+}  // namespace usher::http
