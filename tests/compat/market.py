@@ -3,6 +3,7 @@ import contextlib
 import email
 import email.policy
 import json
+import re
 import string
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -77,10 +78,14 @@ class Client:
         return sorted(mails, key=lambda mail: str(mail["Message-ID"]))
 
 
+# Like an added field, this line is in no mail of a release. tests/office checks its value.
+ORDER_NUMBER = re.compile(r"The order number is \d{5}-\d{5}\.\r\n")
+
+
 def read_mail(file: Path) -> dict[str, Any]:
     mail: Any = email.message_from_bytes(file.read_bytes(), policy=email.policy.default)
     return {**{name: str(mail[name]) for name in ("Message-ID", "To", "Subject")},
-            "text": mail.get_body("plain").get_content(),
+            "text": ORDER_NUMBER.sub("", mail.get_body("plain").get_content()),
             "files": [part.get_filename() for part in mail.iter_attachments()]}
 
 
