@@ -77,6 +77,7 @@ const routes: Route[] = [
   ['/office/orders', 'organiser', later(orders, 'OrdersPage'), { rank: 2, label: msg`Orders`, needs: 'sales' }],
   ['/office/orders/:id', 'organiser', later(orders, 'StaffOrderPage')],
   ['/door/guests', 'organiser', later(door, 'GuestListPage')],
+  ['/auth/link', 'buyer', later(account, 'LinkPage')],
 ];
 
 export function App({ client }: { client: QueryClient }) {

@@ -1,7 +1,8 @@
 // Shows the page of the current address in its area, with what has changed around it.
 import { useLingui } from '@lingui/react';
-import { Fragment, type ReactNode, Suspense, useSyncExternalStore } from 'react';
+import { Fragment, type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { TicketSkeletons } from '@/components/Page';
+import { onOldSession } from '@/lib/api';
 import { areListsIncomplete, watchLists } from '@/lib/incomplete';
 import { loadOrganiserMessages } from '@/lib/language';
 import { LiveContext } from '@/lib/liveState';
@@ -16,6 +17,7 @@ import { useWhoIsHere } from './useWhoIsHere';
 
 const IncompleteNotice = later(() => import('./IncompleteNotice'), 'IncompleteNotice');
 const SessionNotice = later(() => import('./SessionNotice'), 'SessionNotice');
+const SignInAgain = later(() => import('@/features/accounts/SignInAgain'), 'SignInAgain');
 
 // Shows its children once the rest of the catalogue is here. The operator's pages share parts with the organiser's.
 const WithAllMessages = later(() => loadOrganiserMessages().then(() => ({ Loaded: ({ children }: { children: ReactNode }) => children })), 'Loaded');
@@ -24,6 +26,17 @@ const organiser = () => Promise.all([import('./pages/organiser/area'), loadOrgan
 const Switcher = later(organiser, 'Switcher');
 const AreaNavigation = later(organiser, 'AreaNavigation');
 const surroundings = { buyer: Fragment, organiser: later(organiser, 'OrganiserArea'), operator: WithAllMessages };
+
+/** Holds the requests that need a recent sign-in until its dialog has ended. */
+function SignInOnDemand(): ReactNode {
+  const [waiting, setWaiting] = useState<((isSignedIn: boolean) => void)[]>([]);
+  useEffect(() => onOldSession(() => new Promise((resolve) => setWaiting((others) => [...others, resolve]))), []);
+  const end = (isSignedIn: boolean): void => {
+    setWaiting([]);
+    for (const resume of waiting) resume(isSignedIn);
+  };
+  return <Suspense fallback={null}>{waiting.length > 0 && <SignInAgain onEnd={end} />}</Suspense>;
+}
 
 export function Frame({ routes }: { routes: Route[] }) {
   useLingui(); // another language renders everything below again, and keeps what was typed
@@ -56,6 +69,7 @@ export function Frame({ routes }: { routes: Route[] }) {
               <Page id={id} />
             </Surroundings>
           </Suspense>
+          <SignInOnDemand />
         </CrashBoundary>
       </Shell>
     </LiveContext>

@@ -152,7 +152,7 @@ function Announcer() {
 }
 
 function Footer() {
-  const { email, phone, versions } = useShop();
+  const { email, phone, versions, sendsMail } = useShop();
   const { gateway } = useConfig();
   return (
     <footer className={css.footer}>
@@ -163,6 +163,7 @@ function Footer() {
         {versions.terms && <Link to="/terms">{t`Terms`}</Link>}
         {versions.privacy && <Link to="/privacy">{t`Privacy`}</Link>}
         {gateway === 'sandbox' && <p>{t`Sandbox: pretend cards, no real money.`}</p>}
+        {sendsMail && <Link to="/auth/link">{t`Find my tickets`}</Link>}
         <p>
           <Link to="/account">{t`Your account`}</Link>
         </p>

@@ -5,6 +5,7 @@ import { Button, type ButtonLook } from './Button';
 import { Field } from './Field';
 import { Form } from './Form';
 import { ErrorNotice, fieldErrors, Notice } from './Notice';
+import { useCodeField } from './useCodeField';
 
 /** `check` says what is wrong with a text. Such a form is neither confirmed nor sent. */
 export type CommandField = ComponentProps<typeof Field> & { name: string; check?: (text: string) => string | undefined };
@@ -31,6 +32,7 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
   const [values, setValues] = useState<Values>({});
   const [faults, setFaults] = useState<Record<string, string | undefined>>();
   const { mutate, error, isPending, isSuccess } = useMutation({ mutationFn: run, onSuccess: () => setValues({}) });
+  const code = useCodeField(error, isSuccess);
   const [isAsking, setAsking] = useState(false);
   const submit = useRef<HTMLButtonElement>(null);
   const answer = (isSure: boolean): void => {
@@ -53,7 +55,7 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
   const asked = isAsking && (typeof confirm === 'function' ? confirm(values) : confirm);
   return (
     <Form label={label} error={faults ?? error} onSubmit={start}>
-      <ErrorNotice error={error} fields={fields.map(({ name }) => name)} />
+      <ErrorNotice error={error} fields={[...fields.map(({ name }) => name), 'secondFactor']} />
       {isSuccess && done && !isAsking && <Notice tone="good">{done}</Notice>}
       {fields.map(({ check: _check, ...field }) => (
         <Field
@@ -64,6 +66,7 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
           onChange={(event) => change(field.name, event.target.value)}
         />
       ))}
+      {code && <Field {...code} value={values.secondFactor ?? ''} onChange={(event) => change(code.name, event.target.value)} />}
       <Button ref={submit} type="submit" look={look} busy={isPending}>
         {label}
       </Button>

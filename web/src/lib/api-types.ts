@@ -124,6 +124,107 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/users/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mail a link that proves the address and signs in.
+         * @description The link works once, for an hour. A mailbox gets at most five in an hour.
+         */
+        post: operations["requestSignInLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/link/complete": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in with the token of a mailed link.
+         * @description It opens an account without a password if the address has none, and adds the orders that guests have placed with the address. If the account's address was never proved and the request has none of its sessions, the answer is 409 `account_has_password`. Then send `password`, or `removePassword`, which also ends the account's sessions and all that they have granted.
+         */
+        post: operations["signInByLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/me/guest-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add the orders that guests have placed with the account's proved address. */
+        post: operations["addGuestOrders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/second-factor/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a secret for an authenticator app. Nothing is stored yet.
+         * @description If the shop sends mail, the account's address must be proved.
+         */
+        post: operations["newSecondFactorSecret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set up or replace the second factor, and end all other sessions.
+         * @description `code` comes from the new secret, and `secondFactor` from the one that it replaces.
+         */
+        post: operations["setSecondFactor"];
+        /**
+         * Remove the second factor, and end all other sessions.
+         * @description Refused while one of the user's organisations requires it.
+         */
+        delete: operations["removeSecondFactor"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/users/password-reset": {
         parameters: {
             query?: never;
@@ -303,6 +404,23 @@ export interface paths {
         /** Let a blocked account sign in again, and put its suspended listings back on sale. */
         post: operations["unblockAccount"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/accounts/{id}/second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Remove the second factor of a user who has lost it. */
+        delete: operations["removeSecondFactorAsOperator"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1872,7 +1990,7 @@ export interface paths {
         put?: never;
         /**
          * Mail an invitation, which works once and for seven days.
-         * @description It replaces an open invitation to the same address. Whoever has the link can accept it with any account.
+         * @description It replaces an open invitation to the same address. With `accounts.invitation_needs_address`, only the account with that address can accept it.
          */
         post: operations["inviteMember"];
         delete?: never;
@@ -1971,6 +2089,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/organisations/{id}/second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Choose whether members need a second factor.
+         * @description For an owner who has one. Members without one get 403 `second_factor_missing`.
+         */
+        put: operations["requireSecondFactor"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What members and API keys have done, newest first, for owners and managers. */
+        get: operations["listOrganisationLog"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/invitations/look-up": {
         parameters: {
             query?: never;
@@ -2036,6 +2191,26 @@ export interface paths {
         put?: never;
         /** Let an organisation sell under its present name. With `name`, only if it still has that name. */
         post: operations["approveOrganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/organisations/{id}/owner": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give an organisation back to the account with this address.
+         * @description That account replaces all owners. Every API key, invitation and staff link ends.
+         */
+        post: operations["giveBackOrganisation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4228,13 +4403,21 @@ export interface components {
          *     - `invalid_event`: The body is not a valid Stripe event.
          *     - `account_blocked`: The operator has blocked the account.
          *     - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
-         *     - `address_unconfirmed`: A transferred ticket needs its recipient's address to be confirmed.
+         *     - `address_unconfirmed`: The caller has to confirm an address first.
          *     - `mail_not_resendable`: The mail was sent, is not needed, or has a link or offer that has expired.
          *     - `invalid_link`: The token of a mailed link is damaged, expired or used.
          *     - `mail_disabled`: The shop sends no mail.
          *     - `nothing_to_print`: The caller has no valid ticket there.
          *     - `reason_required`: The action needs a reason.
          *     - `waiting_room`: The show's waiting room has not admitted the caller.
+         *     - `common_password`: The new password is common or easy to guess.
+         *     - `account_has_password`: The link's address has an account whose password must be entered or removed.
+         *     - `recent_sign_in_required`: Sign in again, and repeat the request.
+         *     - `second_factor_required`: Repeat the request with a code in `secondFactor`.
+         *     - `invalid_second_factor`: The code is wrong or was already used.
+         *     - `second_factor_missing`: The organisation requires a second factor of its members.
+         *     - `invitation_for_another`: The invitation is for another address.
+         *     - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
          *     - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
          *     - `role_forbids`: The member's or the API key's role does not allow this.
          *     - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
@@ -4285,6 +4468,19 @@ export interface components {
         Credentials: {
             email: string;
             password: string;
+            secondFactor?: components["schemas"]["SecondFactorCode"];
+        };
+        /** @description A code from the authenticator app, or a recovery code. Each works once. An account with a second factor gets 403 `second_factor_required` without it. */
+        SecondFactorCode: string;
+        SecondFactorSecret: {
+            /** @description In Base32. */
+            secret: string;
+            token: string;
+            /** @description An `otpauth://` URI for a QR code. */
+            uri: string;
+        };
+        OpenedOrders: {
+            orderIds: components["schemas"]["Id"][];
         };
         User: {
             email: string;
@@ -4297,6 +4493,14 @@ export interface components {
             /** @description Of its mail. Absent if the user has never stated one. */
             language?: string;
             confirmed: boolean;
+            /** @description Present if a user of the account has opened a link that was mailed to it. */
+            proved?: boolean;
+            /** @description Present if it has no password. */
+            passwordless?: boolean;
+            secondFactor?: {
+                /** @description How many are unused. */
+                recoveryCodes: number;
+            };
             blocked: boolean;
             closed: boolean;
             /** Format: date-time */
@@ -4328,7 +4532,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity" | "remove_second_factor" | "give_back_organisation";
             target: string;
             reason: string;
             /** @description The operator's network address. */
@@ -4345,7 +4549,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated and resale_restated. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected and sign_in_link. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -4377,6 +4581,8 @@ export interface components {
             position?: number;
             estimatedWaitMs?: number;
             opensInMs?: number;
+            /** @description Present while others of the caller's network or mailbox have its share of the line. */
+            standby?: boolean;
             /**
              * Format: date-time
              * @description When the admission ends.
@@ -4508,6 +4714,8 @@ export interface components {
             show?: components["schemas"]["ShowFacts"];
             /** @description Present for a show. */
             orderNumber?: components["schemas"]["OrderNumber"];
+            /** @description Present while a free order waits for its mailed link to be opened. */
+            awaitsProof?: boolean;
             /** @description Present with `tickets`. */
             total?: number;
             /** @description Present for a show; `ticket` is the first. General admission has null labels. */
@@ -5081,6 +5289,8 @@ export interface components {
             index?: number;
             capacity?: number;
             sharesWith?: string;
+            /** @description What the public seating plan calls its seats. Present if their category is hidden. */
+            planLabel?: string;
             /** @description Absent for general admission. */
             seats?: number;
             /** @description Free places of its quota. */
@@ -5297,7 +5507,26 @@ export interface components {
             /** @description It is a user's own, and has that user's ID. */
             personal: boolean;
             approved: boolean;
+            /** @description Present if its members need one. */
+            requiresSecondFactor?: boolean;
             blocked: boolean;
+        };
+        OrganisationLogEntry: {
+            id: components["schemas"]["Id"];
+            /** Format: date-time */
+            at: string;
+            /** @description Such as `invite`, `refund` or `cancel_show`. New actions may come. */
+            action: string;
+            /** @description The member who did it. Absent for an API key and for the operator. */
+            userId?: string;
+            email?: string;
+            /** @description The API key that did it. */
+            keyId?: string;
+            /** @description The ID of what was created or changed. */
+            target?: string;
+            /** @description Present if that is a user. */
+            targetEmail?: string;
+            role?: components["schemas"]["Role"];
         };
         Organisation: components["schemas"]["OrganisationFacts"] & {
             role: components["schemas"]["Role"];
@@ -5307,6 +5536,7 @@ export interface components {
                 userId: string;
                 role: components["schemas"]["Role"];
                 email: string;
+                secondFactor?: boolean;
             }[];
             invitations: components["schemas"]["Invitation"][];
             keys: components["schemas"]["ApiKey"][];
@@ -5343,10 +5573,11 @@ export interface components {
             row: string;
             seat: string;
             category: string;
-            price: number;
+            /** @description Null if the seat is hidden, except for members. */
+            price: number | null;
             /** @description With fee and tax. */
-            totalPrice?: number;
-            /** @description Present if its category is hidden. */
+            totalPrice?: number | null;
+            /** @description Present if its category is hidden. Only members get that category's name. */
             hidden?: boolean;
             nextToPrevious: boolean;
             available: boolean;
@@ -6356,7 +6587,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description `role_forbids`, `organisation_blocked`, `seller_not_approved`, or a write from a page of another origin. */
+        /** @description `role_forbids`, `organisation_blocked`, `seller_not_approved`, `recent_sign_in_required`, `second_factor_required`, `second_factor_missing`, `address_unconfirmed`, or a write from a page of another origin. */
         Forbidden: {
             headers: {
                 [name: string]: unknown;
@@ -6765,6 +6996,8 @@ export interface components {
         After: string;
         /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
         QueueToken: string;
+        /** @description The token of the visitor whose turn in the waiting room the signed-in caller uses. */
+        VisitorToken: string;
         /** @description Only events of a greater version. */
         AfterVersion: number;
         /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
@@ -6955,7 +7188,9 @@ export interface operations {
                  *     }
                  */
                 "application/json": {
-                    password: string;
+                    /** @description An account without one needs a sign-in in the last 15 minutes. */
+                    password?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
                 };
             };
         };
@@ -7027,7 +7262,9 @@ export interface operations {
                  *     }
                  */
                 "application/json": {
-                    currentPassword: string;
+                    /** @description An account without one needs a sign-in in the last 15 minutes. */
+                    currentPassword?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
                     password: string;
                 };
             };
@@ -7045,6 +7282,229 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    requestSignInLink: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "email": "ada@example.com"
+                 *     }
+                 */
+                "application/json": {
+                    email: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The same answer for every address. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    signInByLink: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "token": "from-the-link"
+                 *     }
+                 */
+                "application/json": {
+                    token: string;
+                    password?: string;
+                    removePassword?: boolean;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
+                };
+            };
+        };
+        responses: {
+            /** @description Signed in. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["User"] & components["schemas"]["OpenedOrders"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    addGuestOrders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The orders that were added. Repeat the request until there are none. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenedOrders"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    newSecondFactorSecret: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The secret, and a token that works for an hour. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SecondFactorSecret"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setSecondFactor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "token": "from-the-secret",
+                 *       "code": "123456",
+                 *       "password": "correct horse"
+                 *     }
+                 */
+                "application/json": {
+                    token: string;
+                    code: string;
+                    password?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
+                };
+            };
+        };
+        responses: {
+            /** @description The recovery codes, which are shown only here. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        recoveryCodes: string[];
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeSecondFactor: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "password": "correct horse",
+                 *       "secondFactor": "123456"
+                 *     }
+                 */
+                "application/json": {
+                    password?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
+                };
+            };
+        };
+        responses: {
+            /** @description Removed. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -7138,6 +7598,7 @@ export interface operations {
                 "application/json": {
                     token: string;
                     password: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
                 };
             };
         };
@@ -7511,6 +7972,52 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeSecondFactorAsOperator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Showed an identity card at the box office"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Removed. The sessions have ended, and the user gets a mail. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -8132,6 +8639,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The token of the visitor whose turn in the waiting room the signed-in caller uses. */
+                "Usher-Visitor-Token"?: components["parameters"]["VisitorToken"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -8216,6 +8725,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The token of the visitor whose turn in the waiting room the signed-in caller uses. */
+                "Usher-Visitor-Token"?: components["parameters"]["VisitorToken"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -9285,7 +9796,8 @@ export interface operations {
                  */
                 "application/json": {
                     email: string;
-                    password: string;
+                    password?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
                 };
             };
         };
@@ -9326,7 +9838,8 @@ export interface operations {
                  */
                 "application/json": {
                     token: string;
-                    password: string;
+                    password?: string;
+                    secondFactor?: components["schemas"]["SecondFactorCode"];
                 };
             };
         };
@@ -11623,6 +12136,87 @@ export interface operations {
             default: components["responses"]["Refused"];
         };
     };
+    requireSecondFactor: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "required": true
+                 *     }
+                 */
+                "application/json": {
+                    required: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listOrganisationLog: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrganisationLogEntry"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
     lookUpInvitation: {
         parameters: {
             query?: never;
@@ -11754,6 +12348,52 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    giveBackOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "email": "ada@example.com",
+                 *       "reason": "The account of the owner was stolen"
+                 *     }
+                 */
+                "application/json": {
+                    email: string;
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorOrganisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];

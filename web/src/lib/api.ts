@@ -24,8 +24,12 @@ export class Unreachable extends Error {}
 export function isTransient(error: unknown): boolean {
   return (
     error instanceof Unreachable ||
-    (error instanceof ApiError && (error.status >= 500 || (error.status === 429 && error.errors[0]?.code !== 'too_many_holds')))
+    (error instanceof ApiError && (error.status >= 500 || (error.status === 429 && !hasCode(error, 'too_many_holds', 'allowance_used_up'))))
   );
+}
+
+export function hasCode(error: unknown, ...codes: string[]): boolean {
+  return error instanceof ApiError && codes.includes(error.errors[0]?.code ?? '');
 }
 
 export function hasStatus(error: unknown, status: number): error is ApiError {
@@ -64,6 +68,7 @@ export interface Options {
   idempotencyKey?: string;
   ifMatch?: number;
   bearer?: string;
+  visitor?: string; // whose turn in a waiting room the user keeps (lib/visitor.ts)
   own?: boolean; // it reads what is the signed-in user's own
   actsFor?: string | null; // a user's id; whoever is shown as signed in, unless it says otherwise
   organisation?: string; // that a seller's request is for (lib/seller.ts); the user's own, unless it says otherwise
@@ -90,6 +95,14 @@ export function onDoubt(look: () => void): () => void {
   return () => (doubt = () => undefined);
 }
 
+let askToSignIn: (() => Promise<boolean>) | undefined;
+
+/** Calls `ask` when a request needs a recent sign-in, and repeats the request if that succeeds. */
+export function onOldSession(ask: () => Promise<boolean>): () => void {
+  askToSignIn = ask;
+  return () => (askToSignIn = undefined);
+}
+
 // After a restore, ETags end in a mark of the shop's history. The page keeps the mark under which
 // it loaded its data until a write is refused, so a restore never goes unnoticed.
 let historyMark: string | undefined;
@@ -111,6 +124,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   if (options.idempotencyKey) headers.set('Idempotency-Key', options.idempotencyKey);
   if (options.ifMatch !== undefined) headers.set('If-Match', `"${options.ifMatch}${historyMark ?? ''}"`);
   if (options.organisation) headers.set('Usher-Organisation', options.organisation);
+  if (options.visitor) headers.set('Usher-Visitor-Token', options.visitor);
   const bearer = options.bearer ?? (isPrivate && guestToken());
   if (bearer) headers.set('Authorization', `Bearer ${bearer}`);
 
@@ -141,7 +155,11 @@ export async function send<T>(method: Method, path: string, options: Options = {
   const body = parse(text);
   if (response.ok && text && body === undefined) throw new Unreachable(); // it was something else that answered
   if (response.status === 401 && isPrivate && !options.bearer) doubt();
-  if (!response.ok) throw apiError(response, body);
+  if (!response.ok) {
+    const error = apiError(response, body);
+    if (hasCode(error, 'recent_sign_in_required') && (await askToSignIn?.())) return send(method, path, options);
+    throw error;
+  }
   const link = response.headers.get('Link');
   return { data: body as T, rest: nextAddress(link), next: nextCursor(link) };
 }

@@ -81,7 +81,7 @@ export function safeReturn(to: string | null): string {
 }
 
 /** Where one signs in, or up, and comes back from to what is shown now. */
-export function wayIn(how: 'signin' | 'signup' = 'signin'): string {
+export function wayIn(how: 'signin' | 'signup' | 'link' = 'signin'): string {
   const { pathname, search } = window.location;
   const to = safeReturn(new URLSearchParams(search).get('to') ?? pathname + search);
   return `/auth/${how}${to === '/' ? '' : `?to=${to.replace(/[%&+]/g, encodeURIComponent)}`}`;

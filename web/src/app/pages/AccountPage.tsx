@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
-import { ForgotLink } from '@/features/accounts/Recovery';
+import { OtherWaysIn } from '@/features/accounts/Recovery';
 import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 
@@ -30,7 +30,7 @@ function AccountPage({ mode }: { mode: AccountMode }) {
         {mode === 'signin' ? t`New here?` : t`Been here before?`}{' '}
         <Link to={wayIn(other)}>{mode === 'signin' ? t`Sign up` : t`Sign in`}</Link>
       </p>
-      {mode === 'signin' && <ForgotLink />}
+      <OtherWaysIn hasAccount={mode === 'signin'} />
     </Page>
   );
 }

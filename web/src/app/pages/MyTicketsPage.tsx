@@ -1,12 +1,15 @@
 import { t } from '@lingui/core/macro';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead, Section } from '@/components/Page';
+import { GuestOrders } from '@/features/accounts/GuestOrders';
 import { ReceivedTickets } from '@/features/admission/Passes';
 import { MyOrders, OrdersToPay } from '@/features/orders/MyOrders';
 import { Link } from '@/lib/router';
+import { useShop } from '@/lib/shop';
 import { SignedIn } from './SignedIn';
 
 export function MyTicketsPage() {
+  const { sendsMail } = useShop();
   return (
     <SignedIn>
       <Page title={t`My tickets`}>
@@ -20,6 +23,7 @@ export function MyTicketsPage() {
         <Section title={t`Bought`} beside={<Link to="/orders">{t`All my orders`}</Link>}>
           <MyOrders only="complete" />
         </Section>
+        {sendsMail && <GuestOrders />}
       </Page>
     </SignedIn>
   );

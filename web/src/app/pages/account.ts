@@ -3,3 +3,4 @@ export { SignInPage, SignUpPage } from './AccountPage';
 export { SignOutPage } from './SignOutPage';
 export { SettingsPage } from './SettingsPage';
 export { AddressPage, ConfirmPage, ForgotPage, ResetPage } from '@/features/accounts/Recovery';
+export { LinkPage } from '@/features/accounts/SignInLink';

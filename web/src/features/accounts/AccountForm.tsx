@@ -6,6 +6,7 @@ import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { useCodeField } from '@/components/useCodeField';
 import { announce } from '@/lib/announce';
 import { newKey } from '@/lib/intent';
 import { navigate } from '@/lib/router';
@@ -21,6 +22,7 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
   const [key, setKey] = useState(newKey);
   const [shown, setShown] = useState(false);
   const submit = useMutation({ mutationFn: () => enter(client, mode, credentials, key) });
+  const code = useCodeField(submit.error);
   const change = (typed: Partial<Credentials>) => {
     setCredentials({ ...credentials, ...typed });
     setKey(newKey());
@@ -32,7 +34,7 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
   };
   return (
     <Form onSubmit={() => submit.mutate(undefined, { onSuccess: goOn })} error={submit.error} label={label}>
-      <ErrorNotice error={submit.error} fields={['email', 'password']} />
+      <ErrorNotice error={submit.error} fields={['email', 'password', 'secondFactor']} />
       <Field
         label={t`E-mail`}
         errors={fieldErrors(submit.error, 'email')}
@@ -60,6 +62,7 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
         <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />{' '}
         {t`Show password`}
       </label>
+      {code && <Field {...code} value={credentials.secondFactor ?? ''} onChange={(event) => change({ secondFactor: event.target.value })} />}
       <Button look="primary" type="submit" wide busy={submit.isPending}>
         {label}
       </Button>

@@ -5,9 +5,10 @@ import type { ReactNode } from 'react';
 import { type CommandField, CommandForm } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
+import { useAccount } from '@/lib/account';
 import { announce } from '@/lib/announce';
 import { command, send } from '@/lib/api';
-import { Link, navigate } from '@/lib/router';
+import { Link, navigate, wayIn } from '@/lib/router';
 import type { User } from '@/lib/schema';
 import { becomes, useConfig } from '@/lib/session';
 
@@ -30,8 +31,15 @@ export function useNewPasswordField(): CommandField {
   return { name: 'password', label: t`New password`, hint, type: 'password', autoComplete: 'new-password' };
 }
 
-export function ForgotLink(): ReactNode {
-  return useSendsMail() && <p><Link to="/auth/forgot">{t`Forgot your password?`}</Link></p>;
+export function OtherWaysIn({ hasAccount }: { hasAccount: boolean }): ReactNode {
+  return (
+    useSendsMail() && (
+      <>
+        <p><Link to={wayIn('link')}>{t`Bought as a guest, or have no password? Get a link by mail`}</Link></p>
+        {hasAccount && <p><Link to="/auth/forgot">{t`Forgot your password?`}</Link></p>}
+      </>
+    )
+  );
 }
 
 export function ForgotPage(): ReactNode {
@@ -93,6 +101,7 @@ export function ConfirmPage(): ReactNode {
 
 export function AddressPage(): ReactNode {
   const client = useQueryClient();
+  const hasPassword = !useAccount()?.passwordless;
   const change = async (values: Record<string, string>): Promise<void> => {
     becomes(client, await command<User>('POST', '/api/users/address/complete', { body: { ...values, token: linkToken() }, actsFor: null }));
     navigate('/account', { replace: true });
@@ -102,7 +111,7 @@ export function AddressPage(): ReactNode {
     <Page title={t`Confirm your address`} narrow>
       <PageHead title={t`Confirm your address`} />
       <Panel>
-        <CommandForm label={t`Change address`} fields={[{ name: 'password', label: t`Your password`, type: 'password', autoComplete: 'current-password' }]} run={change} />
+        <CommandForm label={t`Change address`} fields={hasPassword ? [{ name: 'password', label: t`Your password`, type: 'password', autoComplete: 'current-password' }] : []} run={change} />
       </Panel>
     </Page>
   );

@@ -1,29 +1,25 @@
 // The signed-in user's account: address, password, data and closing.
 import { t } from '@lingui/core/macro';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { CommandForm } from '@/components/CommandForm';
+import { type CommandField, CommandForm } from '@/components/CommandForm';
 import { Page, PageHead, Section } from '@/components/Page';
+import { account_key, useAccount } from '@/lib/account';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
-import type { components } from '@/lib/api-types';
 import { navigate } from '@/lib/router';
 import { becomes, useCurrentUser } from '@/lib/session';
 import { exportAccount } from './exportAccount';
 import { useNewPasswordField, useSendsMail } from './Recovery';
-
-const current_password = { type: 'password', autoComplete: 'current-password' };
+import { SecondFactor } from './SecondFactor';
 
 export function Settings(): ReactNode {
   const client = useQueryClient();
   const user = useCurrentUser();
   const sendsMail = useSendsMail();
   const newPassword = useNewPasswordField();
-  const { data: account } = useQuery({
-    queryKey: ['account', user?.id],
-    queryFn: async () => (await send<components['schemas']['Account']>('GET', '/api/users/me', { own: true, fresh: true })).data,
-    gcTime: 0,
-  });
+  const account = useAccount();
+  const password = (label: string, name = 'password'): CommandField[] => (account?.passwordless ? [] : [{ name, label, type: 'password', autoComplete: 'current-password' }]);
   const close = async (body: Record<string, string>): Promise<void> => {
     await send('DELETE', '/api/users/me', { body });
     navigate('/auth/signup?closed');
@@ -40,19 +36,21 @@ export function Settings(): ReactNode {
         </Section>
       )}
       <Section title={t`Password`}>
+        {account?.passwordless && <p>{t`You sign in with a mailed link. A password is optional.`}</p>}
         <CommandForm
-          label={t`Change password`}
-          fields={[{ name: 'currentPassword', label: t`Current password`, ...current_password }, newPassword]}
-          run={(body) => send('POST', '/api/users/password', { body })}
+          label={account?.passwordless ? t`Set password` : t`Change password`}
+          fields={[...password(t`Current password`, 'currentPassword'), newPassword]}
+          run={(body) => send('POST', '/api/users/password', { body }).then(() => client.invalidateQueries({ queryKey: account_key }))}
           done={t`Your password is changed, and other devices are signed out.`}
         />
       </Section>
+      {account && <SecondFactor account={account} password={password(t`Your password`)} />}
       {sendsMail && (
         <Section title={t`E-mail address`}>
           <CommandForm
             label={t`Change address`}
             look="plain"
-            fields={[{ name: 'email', label: t`New e-mail address`, type: 'email', autoComplete: 'email' }, { name: 'password', label: t`Your password`, ...current_password }]}
+            fields={[{ name: 'email', label: t`New e-mail address`, type: 'email', autoComplete: 'email' }, ...password(t`Your password`)]}
             run={(body) => send('POST', '/api/users/address', { body })}
             done={t`Open the link that we have mailed to the new address.`}
           />
@@ -64,7 +62,7 @@ export function Settings(): ReactNode {
       </Section>
       <Section title={t`Close the account`}>
         <p>{t`This cannot be undone. Your address and password are deleted, while records of your orders and sales remain. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first. You get no more mail, not even if a show is moved or cancelled, or a resale of yours is undone.`}</p>
-        <CommandForm label={t`Close account for good`} look="danger" fields={[{ name: 'password', label: t`Password, to confirm`, ...current_password }]} run={close} />
+        <CommandForm label={t`Close account for good`} look="danger" fields={password(t`Password, to confirm`)} run={close} />
       </Section>
     </Page>
   );

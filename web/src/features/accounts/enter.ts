@@ -8,6 +8,7 @@ import { becomes } from '@/lib/session';
 export interface Credentials {
   email: string;
   password: string;
+  secondFactor?: string;
 }
 
 /** The key stands for these credentials: whoever got no answer and signs up again is the same. */

@@ -17,7 +17,7 @@ import { useCurrency } from '@/lib/session';
 import { timeBeside, venueTime } from '@/lib/venueTime';
 import type { Action } from './ActionForm';
 import css from './admission.module.css';
-import { QrCode } from './QrCode';
+import { QrCode } from '@/components/QrCode';
 
 const ActionForm = lazy(async () => ({ default: (await patiently(() => import('./ActionForm'))).ActionForm }));
 

@@ -10,7 +10,7 @@ import { Section } from '@/components/Page';
 import { send } from '@/lib/api';
 import type { StaffLink } from '@/lib/schema';
 import css from './admission.module.css';
-import { QrCode } from './QrCode';
+import { QrCode } from '@/components/QrCode';
 import { Row } from './Scanner';
 
 const scopeNames = () => ({ all: t`All your tickets`, here: t`This show`, other: t`One show` });

@@ -33,6 +33,8 @@ const audit_actions = {
   erase_contact: 'Erased contact',
   search_orders: 'Searched orders',
   change_identity: 'Changed identity',
+  remove_second_factor: 'Removed second factor',
+  give_back_organisation: 'Gave organisation back',
   accept_opening: 'Instructed to end a review',
 };
 
@@ -47,6 +49,12 @@ const blocking = {
   consequence: 'Its shows are stopped and its listings suspended. Its resales, reservations, waiting-list places and staff links end, and unblocking does not bring those back.',
   yes: 'Yes, block it',
   no: 'Do not block',
+};
+const unprotecting = {
+  question: 'Remove the second factor?',
+  consequence: 'The password or a mailed link is then enough to sign in. First make sure that the request comes from the account’s owner.',
+  yes: 'Yes, remove it',
+  no: 'Keep it',
 };
 const when = (at: string): string => formatDateTime(new Date(at));
 
@@ -70,6 +78,11 @@ export function Moderation({ token, children }: { token: string; children?: Reac
     const path = `admin/accounts/${account.id}/${account.blocked ? 'unblock' : 'block'}`;
     setFound({ ...found, account: await act<Schemas['Account']>('POST', path, values) });
   }
+  async function removeSecondFactor(values: Values): Promise<void> {
+    if (!account) return;
+    await act('DELETE', `admin/accounts/${account.id}/second-factor`, values);
+    setFound({ ...found, account: { ...account, secondFactor: undefined } });
+  }
   async function takeDown({ ticket = '', reason = '' }: Values): Promise<void> {
     await act('DELETE', `admin/tickets/${idIn(ticket)}`, { reason });
   }
@@ -89,6 +102,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
         {account && !account.closed && (
           <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} confirm={account.blocked ? undefined : blocking} run={toggleBlock} />
         )}
+        {account?.secondFactor && <CommandForm label="Remove second factor" look="danger" fields={[reason_field]} confirm={unprotecting} run={removeSecondFactor} />}
       </Section>
       <Section title="Take a listing down">
         <CommandForm

@@ -24,7 +24,15 @@ const blocking: Question = {
   no: 'Do not block',
 };
 
+const giving_back: Question = {
+  question: 'Replace all owners?',
+  consequence: 'This account becomes the only owner. Every API key, invitation and staff link ends.',
+  yes: 'Yes, give it back',
+  no: 'Keep the owners',
+};
+
 const rulings = {
+  owner: { label: 'Give back…', submit: 'Give back', done: 'The organisation has its new owner.', confirm: giving_back },
   approve: { label: 'Approve…', submit: 'Approve', done: 'The organisation is approved.', confirm: undefined },
   block: { label: 'Block…', submit: 'Block', done: 'The organisation is blocked.', confirm: blocking },
   unblock: { label: 'Unblock…', submit: 'Unblock', done: 'The organisation is unblocked. Its members resume the shows.', confirm: undefined },
@@ -56,23 +64,23 @@ function Entry({ organisation: { id, name, approved, blocked, personal, members,
   const offer = (ruling: keyof typeof rulings): Disclosed => {
     const { label, submit, done, confirm } = rulings[ruling];
     const path = `/api/admin/organisations/${encodeURIComponent(id)}/${ruling}`;
-    const run = async (reason: string, close: () => void): Promise<void> => {
+    const run = async ({ reason = '', email }: Record<string, string>, close: () => void): Promise<void> => {
       try {
-        await once(path, path, ruling === 'approve' ? { reason, name } : { reason }, { bearer: token, own: false });
+        await once(path, path, ruling === 'approve' ? { reason, name } : { reason, email }, { bearer: token, own: false });
         announce(done);
         close();
       } finally {
         void client.invalidateQueries({ queryKey: ['admin'] });
       }
     };
-    const fields = [{ name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' }];
-    return { label, form: (close) => <CommandForm label={submit} look={confirm ? 'danger' : 'primary'} fields={fields} confirm={confirm} run={({ reason = '' }) => run(reason, close)} /> };
+    const fields = [...(ruling === 'owner' ? [{ name: 'email', label: 'Address of the new owner’s account', type: 'email', autoComplete: 'off' }] : []), { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' }];
+    return { label, form: (close) => <CommandForm label={submit} look={confirm ? 'danger' : 'primary'} fields={fields} confirm={confirm} run={(values) => run(values, close)} /> };
   };
   const standing = [blocked ? 'Blocked' : undefined, approved ? 'Approved' : sellersNeedApproval ? 'Waits for approval' : 'Not approved'];
   const owners = members.filter(({ role }) => role === 'owner').map(({ userId }) => `Owner\u00a0${userId}`);
   return (
     <Row text={name} details={[...standing, members.length === 1 ? '1 member' : `${members.length} members`, formatDateTime(new Date(createdAt)), personal ? 'A user’s own' : id, ...owners]}>
-      <Disclosure about={isolated(name)} items={[!approved && offer('approve'), offer(blocked ? 'unblock' : 'block')]} />
+      <Disclosure about={isolated(name)} items={[!approved && offer('approve'), offer(blocked ? 'unblock' : 'block'), offer('owner')]} />
     </Row>
   );
 }

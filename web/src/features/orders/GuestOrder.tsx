@@ -24,6 +24,7 @@ const GuestDetails = lazy(async () => ({ default: (await patiently(() => import(
 export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: string; isLinked: boolean; kept?: string; setGuest: (isGuest: boolean) => void; children: ReactNode }): ReactNode {
   const client = useQueryClient();
   const user = useCurrentUser();
+  const { sendsMail } = useShop();
   const { data: order, error } = useQuery(orderQuery(id));
   const [claims, setClaims] = useState(() => isLinked || readStored<string>('session', wish_name) === id);
   const isPaid = order?.status === 'complete';
@@ -49,6 +50,7 @@ export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: str
       <>
         <PageHead title={t`This link no longer works`} lead={hasAccount ? error.message : t`Open the link in your newest mail about this order, or contact the shop.`} />
         {hasAccount && <ButtonLink to={wayIn()}>{t`Sign in`}</ButtonLink>}
+        {sendsMail && <ButtonLink to="/auth/link">{t`Find my tickets`}</ButtonLink>}
       </>
     );
   }

@@ -5,6 +5,7 @@ import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, focusOutcome, Notice, outcomeProps } from '@/components/Notice';
+import { ProofOffer } from '@/components/ProveAddress';
 import { TermsNote } from '@/components/TermsNote';
 import { announce } from '@/lib/announce';
 import { hasStatus, isTransient } from '@/lib/api';
@@ -14,9 +15,10 @@ import { keys } from '@/lib/keys';
 import { useLiveState } from '@/lib/liveState';
 import { patiently } from '@/lib/patiently';
 import type { Order } from '@/lib/schema';
-import { useConfig, useCurrency } from '@/lib/session';
+import { useConfig, useCurrency, useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
+import { AwaitsProof } from './AwaitsProof';
 import type { Billing } from './BillingAddress';
 import { reasonText } from './declines';
 import type { SandboxToken } from './sandbox';
@@ -40,6 +42,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const config = useConfig();
   const { versions, paymentMethods } = useShop();
   const currency = useCurrency();
+  const user = useCurrentUser();
   const client = useQueryClient();
   const [chosen, setChosen] = useState<SandboxToken>(() => lastChosen(order) ?? 'tok_visa');
   const [cardForm, setCardForm] = useState<CardForm | null>(null);
@@ -104,10 +107,13 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
       <div className={css.pay}>
         {countdown}
         <ErrorNotice outcome error={payError} />
+        {order.awaitsProof && <AwaitsProof order={order} />}
         <TermsNote />
-        <Button look="primary" wide onClick={() => pay.mutate('free')}>
-          {t`Accept for free`}
-        </Button>
+        {(!order.awaitsProof || user?.id === order.userId) && (
+          <Button look={order.awaitsProof ? 'plain' : 'primary'} wide onClick={() => pay.mutate('free')}>
+            {t`Accept for free`}
+          </Button>
+        )}
         {letGo}
       </div>
     );
@@ -121,6 +127,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
+      <ProofOffer error={payError} />
       <Suspense fallback={null}>{order.taxRate !== undefined && <BillingAddress ref={billing} order={order} />}</Suspense>
       <div className={css.payForm}>
         <div className={css.payHead}>

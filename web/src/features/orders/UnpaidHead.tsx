@@ -34,9 +34,11 @@ export function UnpaidHead({ order }: { order: Order }): ReactNode {
   const due =
     order.status !== 'created'
       ? t`Payment is under way`
-      : total === 0
-        ? t`Not yours yet. Accept by ${time}.`
-        : t`Not paid yet. Pay by ${time}.`;
+      : order.awaitsProof
+        ? t`Not yours yet. Confirm your address by ${time}.`
+        : total === 0
+          ? t`Not yours yet. Accept by ${time}.`
+          : t`Not paid yet. Pay by ${time}.`;
   return (
     <header className={css.head}>
       <div

@@ -49,7 +49,7 @@ export function Invitations({ team: { invitations } }: { team: Team }): ReactNod
               )}
               {path && (
                 <div className={css.whole}>
-                  <CopyField label={t`Invitation link`} hint={t`If no mail arrives, pass this link on yourself. It works once, for whoever has it.`} value={window.location.origin + path} />
+                  <CopyField label={t`Invitation link`} hint={t`If no mail arrives, give this link to the invited person. It works once.`} value={window.location.origin + path} />
                 </div>
               )}
             </li>

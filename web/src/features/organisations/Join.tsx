@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
+import { ProofOffer } from '@/components/ProveAddress';
 import { announce } from '@/lib/announce';
 import { command, hasStatus, send } from '@/lib/api';
 import { isolated } from '@/lib/format';
@@ -15,13 +16,13 @@ import { useCurrentUser } from '@/lib/session';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
 import { roleNames, roleRights } from './roles';
 
-// The token waits in this tab while the visitor signs in. In the return address it would reach the server's log.
+// The token waits in the browser while the visitor signs in. In the return address it would reach the server's log.
 const storage_name = 'usher:invitation';
-const findToken = (): string => new URLSearchParams(window.location.hash.slice(1)).get('token') ?? readStored<string>('session', storage_name) ?? '';
+const findToken = (): string => new URLSearchParams(window.location.hash.slice(1)).get('token') ?? readStored<string>('local', storage_name) ?? '';
 
 function useToken(): string {
   const [token, setToken] = useState(findToken);
-  useEffect(() => writeStored('session', storage_name, token), [token]);
+  useEffect(() => writeStored('local', storage_name, token), [token]);
   useEffect(() => {
     const follow = (): void => setToken(findToken());
     window.addEventListener('hashchange', follow);
@@ -41,7 +42,7 @@ export function Join(): ReactNode {
   });
   const accept = useMutation({ mutationFn: () => command<Organisation>('POST', '/api/invitations/accept', { body: { token } }) });
   const onSuccess = (joined: Organisation): void => {
-    removeStored('session', storage_name);
+    removeStored('local', storage_name);
     enter(joined);
     navigate('/office', { replace: true });
     announce(t`You now work for ${{ name: isolated(joined.name) }}.`);
@@ -55,6 +56,7 @@ export function Join(): ReactNode {
         <strong>{t`Your role: ${{ role: roleNames()[offer.role] }}.`}</strong> <span>{roleRights()[offer.role]}</span>
       </p>
       <ErrorNotice error={accept.error} />
+      <ProofOffer error={accept.error} />
       {user ? (
         <Button look="primary" busy={accept.isPending} onClick={() => accept.mutate(undefined, { onSuccess })}>
           {t`Accept the invitation`}

@@ -28,7 +28,7 @@ export function Members({ team }: { team: Team }): ReactNode {
           <li key={member.userId}>
             <p>
               <bdi>{member.email || member.userId}</bdi>
-              <small>{roleNames()[member.role]}</small>
+              <small>{[roleNames()[member.role], member.secondFactor ? t`Has a second factor` : team.requiresSecondFactor && t`Needs a second factor`].filter(Boolean).join(' · ')}</small>
             </p>
             {may('own') && !isFixed(member) && (
               <Disclosure

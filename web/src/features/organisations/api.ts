@@ -10,7 +10,7 @@ import { useCurrentUser } from '@/lib/session';
 export type Team = components['schemas']['OrganisationDetails'];
 export type ApiKey = components['schemas']['ApiKey'];
 
-const pathOf = (id: string): string => `/api/organisations/${encodeURIComponent(id)}`;
+export const pathOf = (id: string): string => `/api/organisations/${encodeURIComponent(id)}`;
 
 export function useTeam(): UseQueryResult<Team> {
   const { id } = useSeller();

@@ -5,6 +5,7 @@ import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
+import { ProofOffer } from '@/components/ProveAddress';
 import { Select } from '@/components/Select';
 import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
@@ -20,6 +21,7 @@ import { seatText } from '@/lib/seat';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 import { readStored } from '@/lib/storage';
+import { queuedVisitor } from '@/lib/visitor';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { exchangeFor, withCount } from './bestAvailable';
@@ -31,7 +33,7 @@ import { isPresale, type Offer, offersFor, offersOf, takesCode } from './offers'
 import { fullPriceOf, includedText, priceToPay } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
-import { type Cart, forgetCart, useCart } from './useCart';
+import { type Cart, forgetCart, shareCart, useCart } from './useCart';
 
 const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
 
@@ -230,7 +232,7 @@ function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hal
   const [isAsking, setAsking] = useState(false);
   const bodyOf = (sent: { cart: Cart; code: string | undefined }): object => ({ showId: show.id, items: itemsOf(offers, sent.cart, hall), code: sent.code, termsVersion: versions.terms });
   const reserve = useMutation({
-    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', bodyOf(sent)),
+    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', bodyOf(sent), { visitor: queuedVisitor(show.id) }),
     onSuccess: () => {
       forgetCart(show.id);
       void client.invalidateQueries({ queryKey: keys.myOrders });
@@ -244,7 +246,7 @@ function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hal
   return (
     <>
       <ErrorNotice error={reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
-      {isRefusal(reserve.error, 'account_required', 403) && <ButtonLink to="/account">{t`Get a new confirmation link`}</ButtonLink>}
+      <ProofOffer error={reserve.error} onSent={() => shareCart(show.id)} />
       {show.needsAccount && !reserve.error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
       {isGuest && isAsking && isReady ? (
         <Suspense fallback={null}>

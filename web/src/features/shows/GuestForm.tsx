@@ -1,21 +1,26 @@
 // Orders the chosen tickets for a name and an e-mail address.
 import { t } from '@lingui/core/macro';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Panel } from '@/components/Page';
+import { ProofOffer } from '@/components/ProveAddress';
 import { keepGuestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
 import { navigate } from '@/lib/router';
 import { useShop } from '@/lib/shop';
 import { writeStored } from '@/lib/storage';
 import { asVisitor } from '@/lib/visitor';
-import { forgetCart } from './useCart';
+import { forgetCart, shareCart } from './useCart';
 
 export function GuestForm({ showId, label, order }: { showId: string; label: string; order: object }): ReactNode {
   const { sendsMail } = useShop();
+  const [refused, setRefused] = useState<{ error: unknown; email: string }>();
   async function run({ name = '', email = '' }: Record<string, string>): Promise<void> {
     const body = { ...order, name, email: email.trim() };
-    const { orderId, token } = await asVisitor((bearer) => once<{ orderId: string; token: string }>(`show:${showId}`, '/api/guests/orders', body, { bearer }));
+    const { orderId, token } = await asVisitor((bearer) => once<{ orderId: string; token: string }>(`show:${showId}`, '/api/guests/orders', body, { bearer })).catch((error: unknown) => {
+      setRefused({ error, email: body.email });
+      throw error;
+    });
     keepGuestToken(orderId, token);
     writeStored('local', `usher:ordered:${showId}`, orderId);
     forgetCart(showId);
@@ -28,6 +33,7 @@ export function GuestForm({ showId, label, order }: { showId: string; label: str
   return (
     <Panel>
       <CommandForm label={label} fields={fields} run={run} />
+      {refused && <ProofOffer key={refused.email} {...refused} onSent={() => shareCart(showId)} />}
     </Panel>
   );
 }

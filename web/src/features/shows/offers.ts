@@ -33,5 +33,5 @@ export function offersOf(show: Show, live: AvailabilityUpdate | undefined): Offe
 /** The offers for the seats of a plan's category: those of the code first, and otherwise that category itself. */
 export function offersFor(offers: Offer[], planned: string): Offer[] {
   const rank = (offer: Offer): number => (takesCode(offer) ? 0 : 2) + (offer.sharesWith ? 1 : 0);
-  return offers.filter((offer) => isSameName(quotaOf(offer), planned)).sort((a, b) => rank(a) - rank(b));
+  return offers.filter((offer) => offer.planLabel === planned || isSameName(quotaOf(offer), planned)).sort((a, b) => rank(a) - rank(b));
 }

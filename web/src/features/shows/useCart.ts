@@ -10,10 +10,16 @@ export interface Cart {
 
 const nameFor = (showId: string) => `usher:cart:${showId}`;
 
-export const forgetCart = (showId: string): void => removeStored('session', nameFor(showId));
+export function forgetCart(showId: string): void {
+  removeStored('session', nameFor(showId));
+  removeStored('local', nameFor(showId));
+}
+
+/** Gives the cart to the tab that a mailed link opens. */
+export const shareCart = (showId: string): void => writeStored('local', nameFor(showId), readStored('session', nameFor(showId)));
 
 export function useCart(showId: string): [Cart, (change: Partial<Cart>) => void] {
-  const [cart, setCart] = useState(() => readStored<Cart>('session', nameFor(showId)) ?? { quantities: {}, seats: [], together: true });
+  const [cart, setCart] = useState(() => readStored<Cart>('session', nameFor(showId)) ?? readStored<Cart>('local', nameFor(showId)) ?? { quantities: {}, seats: [], together: true });
   useEffect(() => writeStored('session', nameFor(showId), cart), [showId, cart]);
   return [cart, (change) => setCart((old) => ({ ...old, ...change }))];
 }

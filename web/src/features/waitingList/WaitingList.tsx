@@ -7,12 +7,14 @@ import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
+import { ProofOffer } from '@/components/ProveAddress';
 import { command, send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { formatDateTime } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
+import { queuedVisitor } from '@/lib/visitor';
 import css from './WaitingList.module.css';
 
 type Place = components['schemas']['WaitingListPlace'];
@@ -40,7 +42,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
   const [quantity, setQuantity] = useState('1');
   const category = categories.includes(chosen) ? chosen : categories[0];
   const onSettled = (): Promise<void> => client.invalidateQueries({ queryKey });
-  const join = useMutation({ mutationFn: () => command('POST', path, { body: { category, quantity: Number(quantity) } }), onSettled });
+  const join = useMutation({ mutationFn: () => command('POST', path, { body: { category, quantity: Number(quantity) }, visitor: queuedVisitor(showId) }), onSettled });
   const leave = useMutation({ mutationFn: () => command('DELETE', path, {}), onSettled });
 
   if (place?.orderId && place.expiresAt) {
@@ -90,6 +92,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
           <ButtonLink to={wayIn()}>{t`Sign in to join the waiting list`}</ButtonLink>
         )}
       </form>
+      <ProofOffer error={join.error} />
     </Panel>
   );
 }

@@ -1,9 +1,10 @@
 // Shows its children once the show's waiting room has admitted the user, and `meanwhile` until then. A cookie carries the place.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
+import { ProofOffer, UnlessConfirmed } from '@/components/ProveAddress';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { useCrowd } from '@/lib/crowd';
@@ -11,12 +12,10 @@ import { durationText, formatCount, formatSoon } from '@/lib/format';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
-import { readStored, writeStored } from '@/lib/storage';
-import { asVisitor } from '@/lib/visitor';
+import { asVisitor, hasQueuedAsVisitor, queueAsVisitor, stopQueueingAsVisitor } from '@/lib/visitor';
 
 type Place = components['schemas']['QueuePlace'];
 
-const joined_name = 'usher:queued';
 const retry_ms = 2_000;
 const queue_polls_per_map_poll = 4; // whoever waits cannot choose a seat yet
 const minute_ms = 60_000;
@@ -31,13 +30,16 @@ const openingText = (ms: number): string =>
 export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { showId: string; needsAccount?: boolean; meanwhile?: ReactNode; children?: ReactNode }): ReactNode {
   const user = useCurrentUser();
   const client = useQueryClient();
-  const queryKey = ['queue', showId, user?.id];
-  const takesGuests = useShop().guestCheckout && !needsAccount;
-  // A guest joins by choice, because signing in later would cost the place.
-  const [hasJoined, setJoined] = useState(() => readStored<string>('local', joined_name) === showId);
-  const isVisitor = takesGuests && user === null && hasJoined;
+  const { guestCheckout, sendsMail } = useShop();
+  const takesGuests = guestCheckout && !needsAccount;
+  const [hasJoined, setJoined] = useState(() => hasQueuedAsVisitor(showId));
+  const isVisitor = hasJoined && (user ? !needsAccount : takesGuests);
+  const queryKey = ['queue', showId, isVisitor || user?.id];
+  useEffect(() => {
+    if (needsAccount && hasJoined) stopQueueingAsVisitor();
+  }, [needsAccount, hasJoined]);
   const join = (): void => {
-    writeStored('local', joined_name, showId);
+    queueAsVisitor(showId);
     setJoined(true);
   };
   const visit = (method: 'POST' | 'GET' | 'DELETE'): Promise<Place> => {
@@ -77,12 +79,19 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
       </Notice>
     );
   }
-  if (!place) return waiting(error ? <ErrorNotice error={error} /> : <Notice tone="wait" title={t`Finding your place…`} />);
+  if (!place && !error) return waiting(<Notice tone="wait" title={t`Finding your place…`} />);
+  if (!place) {
+    return waiting(
+      <>
+        <ErrorNotice error={error} />
+        <ProofOffer error={error} />
+      </>
+    );
+  }
   if (place.status === 'open' || place.status === 'admitted') {
     return (
       <>
         {place.expiresAt && <Notice tone="good" title={t`It is your turn`}>{t`You can order until ${{ time: formatSoon(new Date(place.expiresAt)) }}.`}</Notice>}
-        {place.expiresAt && isVisitor && <p>{t`Signing in would cost your turn. You can add your order to an account afterwards.`}</p>}
         {children}
       </>
     );
@@ -95,13 +104,19 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
   );
   return waiting(
     <>
-      {isOutside ? (
+      {place.standby ? (
+        <>
+          <Notice tone="wait" title={t`Others from your network or your address are ahead of you`} actions={action}>
+            {t`Keep this page open. You join the line as soon as one of them is done. Each confirmed e-mail address gets a place of its own.`}
+          </Notice>
+          {sendsMail && <UnlessConfirmed />}
+        </>
+      ) : isOutside ? (
         <Notice title={t`You are no longer in line`} actions={action} />
       ) : (
         <Notice tone="wait" title={place.position ? t`You are number ${{ position: formatCount(place.position) }} in line` : t`You are in the waiting room`} actions={action}>
           <p>{place.position ? estimateText(place.estimatedWaitMs ?? 0) : openingText(place.opensInMs ?? 0)}</p>
           <p>{t`Keep this page open. Reloading it does not cost your place.`}</p>
-          {isVisitor && <p>{t`Signing in would cost it. You can add your order to an account afterwards.`}</p>}
         </Notice>
       )}
       <ErrorNotice error={change.error} />

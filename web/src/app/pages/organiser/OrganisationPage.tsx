@@ -6,8 +6,10 @@ import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page'
 import { useTeam } from '@/features/organisations/api';
 import { ApiKeys } from '@/features/organisations/ApiKeys';
 import { Invitations } from '@/features/organisations/Invitations';
+import { Log } from '@/features/organisations/Log';
 import { Members } from '@/features/organisations/Members';
 import { roleNames, roleRights } from '@/features/organisations/roles';
+import { Security } from '@/features/organisations/Security';
 import { Founding, Leaving, Naming } from '@/features/organisations/Standing';
 import { useOrganisations } from '@/lib/organisations';
 import { useSeller } from '@/lib/seller';
@@ -51,6 +53,8 @@ function TeamSections(): ReactNode {
       <Members team={team} />
       <Invitations team={team} />
       <ApiKeys team={team} />
+      {team.role === 'owner' && <Security team={team} />}
+      <Log team={team} />
     </>
   );
 }

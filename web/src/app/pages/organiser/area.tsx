@@ -5,6 +5,7 @@ import { Fragment, type ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { TicketSkeletons } from '@/components/Page';
+import { MissingSecondFactor } from '@/features/organisations/Security';
 import { isolated } from '@/lib/format';
 import { namesResource, useSwitchTo } from '@/lib/organisations';
 import { useLocation } from '@/lib/router';
@@ -28,6 +29,7 @@ export function OrganiserArea({ children }: { children: ReactNode }): ReactNode 
       {lost !== undefined && <Notice tone="wait" title={t`You are no longer a member of ${{ name: isolated(lost) }}`} actions={dismiss} />}
       {user && asked === 'foreign' && lost === undefined && <Notice tone="wait" title={t`This link is for an organisation that you cannot work for now`} />}
       {chosen.blocked && <Notice tone="bad">{t`This organisation is blocked. Contact the operator of the shop.`}</Notice>}
+      {chosen.requiresSecondFactor && <MissingSecondFactor />}
       {/* Nothing that was typed for one organisation is sent for another. */}
       <Fragment key={organisation}>{children}</Fragment>
     </>
