@@ -398,6 +398,11 @@ inline CommandSamples<Account> command_samples(const Account*) {
       {"account_set_language", Account::SetLanguage{"de"}},
       {"account_add_alias", Account::AddAlias{sample_buyer}},
       {"account_change_address", Account::ChangeAddress{sample_buyer, "a@b.c", "A@b.c", "hash"}},
+      {"account_prove", Account::Prove{3, true}},
+      {"account_set_second_factor",
+       Account::SetSecondFactor{3, SecondFactor{"sealed", {"digest"}, 7}}},
+      {"account_count_attempt", Account::CountAttempt{}},
+      {"account_use_code", Account::UseCode{7, "digest"}},
       {"account_remind", Account::Remind{}}};
 }
 
