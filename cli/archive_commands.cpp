@@ -9,7 +9,9 @@
 
 #include "actors/market/archive/chain_reader.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
+#include "base/clock.hpp"
 #include "cli/commands.hpp"
+#include "config/units.hpp"
 #include "http/front/json.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
@@ -70,6 +72,13 @@ std::string text_of(const ReadFault& fault) {
     return fault.why + ". Until that is put right, no time of this chain can be restored";
   return fault.why + ". The last restorable time of this chain is " +
          http::iso_time(*fault.restorable_until);
+}
+
+std::string age_text(std::int64_t seconds) {
+  constexpr std::int64_t minute = 60, hour = 60 * minute;
+  if (seconds < 2 * minute) return std::to_string(seconds) + " s";
+  return seconds < 2 * hour ? std::to_string(seconds / minute) + " minutes"
+                            : std::to_string(seconds / hour) + " hours";
 }
 
 std::string summary_of(const Chain& chain, const Head& read) {
@@ -191,10 +200,18 @@ int check_archive(const ArchiveChoice& choice) {
   });
   if (!read) return fail(archive_commands::text_of(read.error()));
   if (const auto first = opened->archive->first_head(chain->name); !first)
-    return fail(first.error() + ". The chain can be restored as long as its head is intact");
+    return fail(first.error().why + ". The chain can be restored as long as its head is intact");
   if (const std::string doubt = doubt_about(*chain, opened->chains);
       choice.chain.empty() && !doubt.empty())
     output.print(doubt + ", so a restore needs --chain\n");
+  // An idle shop renews its head every minute.
+  constexpr DurationMs noted_age_ms = 5 * DurationMs{60'000}, second_ms = 1'000;
+  const DurationMs age_ms = WallClock{}.now_ms() - read->complete_at;
+  const std::string behind = "the archive lacks the last " + age_text(age_ms / second_ms) +
+                             ": the shop is stopped, or cannot write to it";
+  if (const auto most_ms = parse_duration_ms(choice.max_age); most_ms && age_ms > *most_ms)
+    return output.flush() ? fail(behind) : output.finish(1);
+  if (age_ms > noted_age_ms && choice.max_age.empty()) output.print(behind + "\n");
   output.print("intact: " + summary_of(*chain, *read) + "\n");
   return output.finish(0);
 }

@@ -358,6 +358,11 @@ void add_archive(CommandSet& all) {
       ->required()
       ->check(fault_of_archive_url);
   take_chain(check, told.chain);
+  check->add_option("--max-age", told.max_age, "Fail if the archive is further behind than this")
+      ->type_name("DURATION")
+      ->check([](const std::string& text) {
+        return parse_duration_ms(text) ? "" : "must be a duration such as 5m or 2h";
+      });
 }
 
 void add_restore(CommandSet& all) {

@@ -128,7 +128,8 @@ int restore(const std::filesystem::path& backups, const std::filesystem::path& d
 
 struct ArchiveChoice {
   std::string url;
-  std::string chain;  // empty: the one that was written last
+  std::string chain;    // empty: the one that was written last
+  std::string max_age;  // for a check: a duration, or empty for any
 };
 // An ISO 8601 time with its zone, in milliseconds since 1970.
 std::optional<std::int64_t> parse_instant(const std::string& text);

@@ -422,7 +422,8 @@ def test_package(_, folder, build):
     check((folder / "prefix/bin/usher").exists(), "cmake --install has the program")
     check(run(folder / "root" / "usr/bin/usher", "--version").startswith("usher "), "it runs")
     (unit,) = (folder / "root").glob("**/systemd/system/usher.service")
-    check("StateDirectory=usher usher.backups\n" in unit.read_text(), "it may write its backups")
+    check("StateDirectory=usher usher.backups usher.archive\n" in unit.read_text(),
+          "it may write its backups and its archive")
     check("StartLimitIntervalSec=0\n" in unit.read_text(), "it is started until it can start")
     check("Type=notify\n" in unit.read_text(), "it is reloaded when it waits for that")
     if shutil.which("systemd-analyze"):

@@ -48,17 +48,18 @@ Result<std::string> Archive::sealed(const std::string& name, const std::string& 
   return std::string{encrypted_mark} + key_id_of(data_keys_.front()) + body;
 }
 
-Result<Archive::Opened> Archive::opened(const std::string& name, std::string_view object,
-                                        bool accepts_plain) const {
-  const tl::unexpected damaged{name + " is truncated or altered"};
+Read<Archive::Opened> Archive::opened(const std::string& name, std::string_view object,
+                                      bool accepts_plain) const {
+  const tl::unexpected damaged{ObjectFault{name + " is truncated or altered"}};
   const bool is_plain = object.starts_with(plain_mark);
   if (!is_plain && !object.starts_with(encrypted_mark)) return damaged;
   object.remove_prefix(plain_mark.size());
   if (object.size() < (is_plain ? checksum_bytes : key_id_bytes)) return damaged;
   if (is_plain) {
     if (!data_keys_.empty() && !accepts_plain)
-      return tl::unexpected{name + " is not encrypted, so it may be forged. If the shop had no " +
-                            "USHER_DATA_KEY then, run this without one"};
+      return tl::unexpected{
+          ObjectFault{name + " is not encrypted, so it may be forged. If the shop had no " +
+                      "USHER_DATA_KEY then, run this without one"}};
     const std::string_view bytes = object.substr(checksum_bytes);
     if (!object.starts_with(hmac_of(name, bytes))) return damaged;
     return Opened{std::string{bytes}, data_keys_.empty()};
@@ -67,9 +68,10 @@ Result<Archive::Opened> Archive::opened(const std::string& name, std::string_vie
     return object.starts_with(key_id_of(each));
   });
   if (key == data_keys_.end())
-    return tl::unexpected{name + (data_keys_.empty()
-                                      ? " is encrypted, and USHER_DATA_KEY is not set"
-                                      : " is encrypted under a key that USHER_DATA_KEY lacks")};
+    return tl::unexpected{ObjectFault{
+        name + (data_keys_.empty() ? " is encrypted, and USHER_DATA_KEY is not set"
+                                   : " is encrypted under a key that USHER_DATA_KEY lacks"),
+        ObjectFault::Cause::key}};
   auto bytes = unseal(object_key(*key, name), object.substr(key_id_bytes));
   if (!bytes) return damaged;
   return Opened{*std::move(bytes), key == data_keys_.begin()};
@@ -83,7 +85,7 @@ Result<Chain> Archive::read_head(const ChainName& chain, const std::string& name
   if (!stored) return Chain{chain, tl::unexpected{name + " is missing"}};
   const auto read = opened(name, *stored, accepts_plain);
   const bool is_encrypted = stored->starts_with(encrypted_mark);
-  if (!read) return Chain{chain, tl::unexpected{read.error()}, false, is_encrypted};
+  if (!read) return Chain{chain, tl::unexpected{read.error().why}, false, is_encrypted};
   auto head = parse_head(read->bytes);
   if (!head) return Chain{chain, tl::unexpected{name + " is malformed"}};
   return Chain{chain, *std::move(head), read->has_current_key, is_encrypted};
@@ -110,21 +112,22 @@ Result<Head> Archive::untrusted_head(const ChainName& chain) const {
   return read_head(chain, chain.head(), /*accepts_plain=*/true).and_then(head_of);
 }
 
-Result<Head> Archive::first_head(const ChainName& chain) const {
-  return read_head(chain, chain.segment(0), /*accepts_plain=*/false).and_then(head_of);
+Read<Head> Archive::first_head(const ChainName& chain) const {
+  const auto first = read_head(chain, chain.segment(0), /*accepts_plain=*/false);
+  if (!first) return tl::unexpected{ObjectFault{first.error(), ObjectFault::Cause::bucket}};
+  return first->head.map_error([](const std::string& why) { return ObjectFault{why}; });
 }
 
-Result<std::optional<Segment>> Archive::segment(const ChainName& chain,
-                                                std::uint64_t number) const {
+Read<std::optional<Segment>> Archive::segment(const ChainName& chain, std::uint64_t number) const {
   const std::string name = chain.segment(number);
   const auto object = bucket_->get(name);
-  if (!object) return tl::unexpected{object.error()};
+  if (!object) return tl::unexpected{ObjectFault{object.error(), ObjectFault::Cause::bucket}};
   const std::optional<std::string>& stored = *object;
   if (!stored) return std::nullopt;
   const auto read = opened(name, *stored, /*accepts_plain=*/false);
   if (!read) return tl::unexpected{read.error()};
   auto parsed = parse_segment(read->bytes);
-  if (!parsed) return tl::unexpected{name + " is malformed"};
+  if (!parsed) return tl::unexpected{ObjectFault{name + " is malformed"}};
   return parsed;
 }
 

@@ -2,6 +2,7 @@
 // its name. Calls block and may come from any thread.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,6 +20,18 @@ struct Chain {
   bool is_encrypted = false;
 };
 
+struct ObjectFault {
+  enum class Cause : std::uint8_t {
+    bucket,  // it could not be read, so nothing is known about the object
+    key,     // USHER_DATA_KEY does not open it
+    damage,
+  };
+  std::string why;
+  Cause cause = Cause::damage;
+};
+template <class T>
+using Read = tl::expected<T, ObjectFault>;
+
 class Archive {
  public:
   // The first of `data_keys` encrypts, and all decrypt. With none, objects only get a checksum.
@@ -27,10 +40,10 @@ class Archive {
   [[nodiscard]] Result<std::vector<Chain>> chains() const;  // oldest first
   // Also reads a head that is not encrypted. Whoever can write to the bucket can forge such a head.
   [[nodiscard]] Result<Head> untrusted_head(const ChainName& chain) const;
-  [[nodiscard]] Result<Head> first_head(const ChainName& chain) const;
+  [[nodiscard]] Read<Head> first_head(const ChainName& chain) const;
   // nullopt: it is missing.
-  [[nodiscard]] Result<std::optional<Segment>> segment(const ChainName& chain,
-                                                       std::uint64_t number) const;
+  [[nodiscard]] Read<std::optional<Segment>> segment(const ChainName& chain,
+                                                     std::uint64_t number) const;
 
   [[nodiscard]] Result<bool> create(const std::string& name, const std::string& bytes) const;
   [[nodiscard]] Result<void> replace(const std::string& name, const std::string& bytes) const;
@@ -43,8 +56,8 @@ class Archive {
   };
 
   [[nodiscard]] Result<std::string> sealed(const std::string& name, const std::string& bytes) const;
-  [[nodiscard]] Result<Opened> opened(const std::string& name, std::string_view object,
-                                      bool accepts_plain) const;
+  [[nodiscard]] Read<Opened> opened(const std::string& name, std::string_view object,
+                                    bool accepts_plain) const;
   // A head that is missing or cannot be opened is part of the result.
   [[nodiscard]] Result<Chain> read_head(const ChainName& chain, const std::string& name,
                                         bool accepts_plain) const;

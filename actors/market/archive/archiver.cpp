@@ -27,6 +27,7 @@ Archiver::Archiver(const Runtime& runtime, ArchiverOptions options)
 
 std::unique_ptr<Bucket> Archiver::bucket() {
   BucketOptions options = options_.bucket;
+  options.attempts_max = 3;  // the next round tries again
   options.is_cancelled = [this] { return Steady::now() >= give_up_at_.load(); };
   return open_bucket(options).value();
 }
@@ -124,6 +125,17 @@ Result<Cut> Archiver::take_cut() {
   return Cut{*std::move(sources), now, extras_};
 }
 
+// The bucket is tried first, or one that refuses segments would get a new chain in every round.
+Result<ChainWriter> Archiver::begin_chain(ChainName name, const Cut& cut) {
+  const auto is_protected = archive_.bucket().protects_objects();
+  if (!is_protected) return tl::unexpected{is_protected.error()};
+  if (!*is_protected)
+    log::warn(
+        "the archive's bucket ignores conditional writes, so two nodes that write at once can "
+        "damage a chain");
+  return ChainWriter::begin(archive_, name, cut);
+}
+
 // Continues this history's newest chain that has caught up, and a later one that is on its way.
 Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chain>& chains,
                                    const Cut& cut) {
@@ -144,7 +156,7 @@ Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chai
   }
   if (!current_) current_ = std::exchange(successor_, std::nullopt);
   if (!current_) {
-    auto begun = ChainWriter::begin(archive_, {cut.taken_at, history}, cut);
+    auto begun = begin_chain({cut.taken_at, history}, cut);
     if (!begun) return tl::unexpected{begun.error()};
     log::info("began a new chain in the archive", {{"chain", begun->name().text()}});
     current_ = *std::move(begun);
@@ -172,7 +184,7 @@ Result<void> Archiver::renew(const Cut& cut) {
   if (!successor_) {
     if (!needs_new_key_ && cut.taken_at - current.created_at < options_.renew_every_ms) return {};
     const ChainName name{std::max(cut.taken_at, current.created_at + 1), current.history};
-    auto begun = ChainWriter::begin(archive_, name, cut);
+    auto begun = begin_chain(name, cut);
     if (!begun) return tl::unexpected{begun.error()};
     successor_ = *std::move(begun);
   }

@@ -61,6 +61,7 @@ class Archiver {
   [[nodiscard]] Result<Cut> take_cut();
   [[nodiscard]] Result<void> open_chains(std::uint32_t history, const std::vector<Chain>& chains,
                                          const Cut& cut);
+  [[nodiscard]] Result<ChainWriter> begin_chain(ChainName name, const Cut& cut);
   [[nodiscard]] Result<void> renew(const Cut& cut);
   void delete_old_chains();
   [[nodiscard]] bool is_round_over() const { return is_stopping_ || Steady::now() >= next_round_; }

@@ -29,6 +29,8 @@ class Bucket {
   // A missing object is no error.
   [[nodiscard]] virtual Result<void> remove(const std::string& name) = 0;
   [[nodiscard]] virtual Result<std::vector<std::string>> folders() = 0;  // in any order
+  // False if `create` overwrites an object. An error if nothing can be created.
+  [[nodiscard]] virtual Result<bool> protects_objects() { return true; }
 };
 
 struct BucketOptions {
@@ -39,6 +41,7 @@ struct BucketOptions {
   std::string region = {};                                    // empty: us-east-1
   std::string endpoint = {};                                  // for s3://; empty: Amazon's
   std::function<bool()> is_cancelled = [] { return false; };  // ends a request that is under way
+  unsigned attempts_max = 7;  // of a request that fails for a passing reason; 7 take about 13 s
 };
 
 // Checks the options, and makes no request.

@@ -14,7 +14,7 @@ class Prefetcher {
  public:
   Prefetcher(const Archive& archive, ChainName chain) : archive_(archive), chain_(chain) {}
 
-  Result<std::optional<Segment>> next() {
+  Read<std::optional<Segment>> next() {
     constexpr std::size_t ahead = 8;
     while (pending_.size() < ahead)
       pending_.push_back(std::async(std::launch::async, [this, number = ++requested_] {
@@ -29,7 +29,7 @@ class Prefetcher {
   const Archive& archive_;
   const ChainName chain_;
   std::uint64_t requested_ = 0;
-  std::deque<std::future<Result<std::optional<Segment>>>> pending_;  // last: it waits for them
+  std::deque<std::future<Read<std::optional<Segment>>>> pending_;  // last: it waits for them
 };
 
 // Leaves out what is later than `until`, and joins small segments into pages.
@@ -92,8 +92,9 @@ std::string doubt_about(const Chain& newest, const std::vector<Chain>& chains) {
 
 tl::expected<Head, ReadFault> usable_head(const Archive& archive, const Chain& chain) {
   if (chain.head) return *chain.head;
-  return archive.first_head(chain.name).map_error([&](const std::string&) {
-    return ReadFault{chain.head.error(), 0};
+  return archive.first_head(chain.name).map_error([&](const ObjectFault& fault) {
+    return fault.cause == ObjectFault::Cause::bucket ? ReadFault{fault.why}
+                                                     : ReadFault{chain.head.error(), 0};
   });
 }
 
@@ -111,7 +112,8 @@ tl::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& ch
   Prefetcher segments{archive, chain.name};
   for (std::uint64_t number = 1; complete_at < wanted; ++number) {
     auto read = segments.next();
-    if (!read) return fault(read.error());
+    if (!read && read.error().cause == ObjectFault::Cause::damage) return fault(read.error().why);
+    if (!read) return tl::unexpected{ReadFault{read.error().why}};
     std::optional<Segment>& segment = *read;
     if (!segment && number <= head.segments)
       return fault(chain.name.segment(number) + " is missing");

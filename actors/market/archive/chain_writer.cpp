@@ -46,11 +46,12 @@ Result<std::optional<ChainWriter>> ChainWriter::resume(const Archive& archive, C
   if (!first->has_value() || head.ends.size() != cut.sources.size()) return std::nullopt;
   // The last writer may have stopped between a segment and the head.
   for (;; ++head.segments) {
-    const auto exists = archive.bucket().get(name.segment(head.segments + 1));
-    if (!exists) return tl::unexpected{exists.error()};
-    if (!exists->has_value()) break;
-    auto segment = archive.segment(name, head.segments + 1).value_or(std::nullopt);
-    if (!segment) return std::nullopt;
+    auto read = archive.segment(name, head.segments + 1);
+    if (!read && read.error().cause == ObjectFault::Cause::bucket)
+      return tl::unexpected{read.error().why};
+    if (!read) return std::nullopt;
+    std::optional<Segment>& segment = *read;
+    if (!segment) break;
     head.complete_at = std::max(head.complete_at, segment->complete_at);
     const auto items = follow(*std::move(segment), head.ends);
     if (!items) return std::nullopt;

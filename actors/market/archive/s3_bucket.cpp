@@ -1,9 +1,12 @@
 // An archive in a bucket with the S3 API, and the choice between that and a folder.
+#include <openssl/evp.h>
 #include <openssl/sha.h>
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 #include "actors/market/archive/bucket.hpp"
@@ -19,6 +22,29 @@ std::string sha256_hex(const std::string& bytes) {
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
   SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), digest.data());
   return to_hex({reinterpret_cast<const char*>(digest.data()), digest.size()});
+}
+
+// In Base64. A bucket with Object Lock refuses a write without a checksum.
+std::string content_md5(const std::string& bytes) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+  std::array<unsigned char, std::size_t{2} * EVP_MAX_MD_SIZE> text{};
+  unsigned size = 0;
+  EVP_Digest(bytes.data(), bytes.size(), digest.data(), &size, EVP_md5(), nullptr);
+  EVP_EncodeBlock(text.data(), digest.data(), static_cast<int>(size));
+  return reinterpret_cast<const char*>(text.data());
+}
+
+std::string_view advice_on(std::string_view code) {
+  if (code == "PermanentRedirect" || code == "TemporaryRedirect" ||
+      code == "AuthorizationHeaderMalformed")
+    return " (check that AWS_REGION is the bucket's region)";
+  if (code == "InvalidAccessKeyId" || code == "SignatureDoesNotMatch")
+    return " (check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY)";
+  if (code == "AccessDenied") return " (the key needs the rights to list, read, write and delete)";
+  if (code == "RequestTimeTooSkewed") return " (correct this machine's clock)";
+  if (code == "InvalidObjectState")
+    return " (the object is in cold storage: restore it there first)";
+  return "";
 }
 
 // Such a text needs no escaping in a URL, a signature or XML.
@@ -48,14 +74,27 @@ class S3 final : public Bucket {
   Result<std::optional<std::string>> get(const std::string& name) override {
     auto answer = send("GET", path_of(name));
     if (answer && answer->status == 200) return std::move(answer->body);
-    if (answer && answer->status == 404 && code_in(*answer) != "NoSuchBucket") return std::nullopt;
+    if (answer && answer->status == 404 && code_in(*answer) == "NoSuchKey") return std::nullopt;
     return fault("read " + name + " from", answer);
   }
 
   Result<bool> create(const std::string& name, const std::string& bytes) override {
     const auto answer = send("PUT", path_of(name), &bytes, "If-None-Match: *");
     if (answer && (answer->status == 200 || answer->status == 412)) return answer->status == 200;
+    if (answer && (answer->status == 501 || code_in(*answer) == "NotImplemented"))
+      return tl::unexpected{options_.url +
+                            " does not support conditional writes (If-None-Match), which the "
+                            "archive needs. Use another service, or a folder"};
     return fault("write " + name + " to", answer);
+  }
+
+  // The object stays, so that a versioned bucket keeps only one.
+  Result<bool> protects_objects() override {
+    const auto is_refused = [this] {
+      return create("write-test", "usher\n").map([](bool is_created) { return !is_created; });
+    };
+    return is_refused().and_then(
+        [&](bool was_refused) { return was_refused ? true : is_refused(); });
   }
 
   Result<void> replace(const std::string& name, const std::string& bytes) override {
@@ -78,9 +117,7 @@ class S3 final : public Bucket {
       if (!prefix_.empty()) query.emplace_back("prefix", prefix_);
       if (!after.empty()) query.emplace_back("start-after", after);
       const auto answer = send("GET", "?" + url_encoded(query));
-      if (!answer || answer->status != 200 ||
-          answer->body.find("<ListBucketResult") == std::string::npos)
-        return fault("list", answer);
+      if (!answer || answer->status != 200) return fault("list", answer);
       const std::string before = after;
       for (const std::string& folder : texts_after("<Prefix>", answer->body)) {
         if (folder.size() <= prefix_.size() || !folder.ends_with('/')) continue;
@@ -109,20 +146,50 @@ class S3 final : public Bucket {
 
   [[nodiscard]] tl::unexpected<std::string> fault(const std::string& what,
                                                   const Answer& answer) const {
-    const std::string why =
-        answer ? "status " + std::to_string(answer->status) + " " + code_in(*answer)
-               : answer.error().why;
+    const std::string why = answer ? "status " + std::to_string(answer->status) + " " +
+                                         code_in(*answer) + std::string{advice_on(code_in(*answer))}
+                                   : answer.error().why;
     return tl::unexpected{"cannot " + what + " " + options_.url + ": " + std::string{trimmed(why)}};
   }
 
+  // 409 says that another request for the object was under way.
+  static bool may_pass(const Answer& answer) {
+    constexpr std::array statuses{408, 409, 429, 500, 502, 503, 504};
+    return !answer || std::ranges::count(statuses, answer->status) > 0 ||
+           (answer->status == 400 && code_in(*answer) == "RequestTimeout");
+  }
+
+  // Every request can be repeated. A repeated `create` may find what its first attempt wrote.
   Answer send(const char* method, const std::string& target, const std::string* body = nullptr,
               const char* condition = nullptr) {
+    using Steady = std::chrono::steady_clock;
+    constexpr std::chrono::milliseconds first_pause{200}, pause_step{50};
+    const auto give_up_at = Steady::now() + std::chrono::milliseconds{2 * request_ms_max};
+    auto pause = first_pause;
+    for (unsigned attempts = 1;; ++attempts, pause *= 2) {
+      Answer answer = send_once(method, target, body, condition);
+      // A list that fails after its status line still has status 200.
+      if (answer && answer->status == 200 && target.starts_with('?') &&
+          answer->body.find("</ListBucketResult>") == std::string::npos)
+        answer = tl::unexpected{NoAnswer{"the answer is not a complete list of objects"}};
+      if (!may_pass(answer) || attempts >= options_.attempts_max || Steady::now() >= give_up_at)
+        return answer;
+      for (const auto until = Steady::now() + pause; Steady::now() < until;) {
+        if (options_.is_cancelled()) return answer;
+        std::this_thread::sleep_for(pause_step);
+      }
+    }
+  }
+
+  Answer send_once(const char* method, const std::string& target, const std::string* body,
+                   const char* condition) {
     HttpsCall request;
     request.url = url_ + target;
     request.method = method;
     request.body = body;
     request.headers = {"x-amz-content-sha256: " + (body ? sha256_hex(*body) : sha256_hex({}))};
     if (body) request.headers.emplace_back("Content-Type: application/octet-stream");
+    if (body) request.headers.push_back("Content-MD5: " + content_md5(*body));
     if (condition) request.headers.emplace_back(condition);
     request.signed_for = "aws:amz:" + options_.region + ":s3";
     request.credentials = options_.key_id + ":" + options_.secret;
