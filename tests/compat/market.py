@@ -79,7 +79,7 @@ class Client:
 
 
 # Like an added field, this line is in no mail of a release. tests/office checks its value.
-ORDER_NUMBER = re.compile(r"The order number is \d{5}-\d{5}\.\r\n")
+ORDER_NUMBER = re.compile(r"(The order number is|Die Bestellnummer lautet) \d{5}-\d{5}\.\r\n")
 
 
 def read_mail(file: Path) -> dict[str, Any]:

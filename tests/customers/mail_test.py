@@ -269,16 +269,18 @@ class Mails(ShopCase):
         for number in range(8):
             self.sign_up(f"victim+{number}@example.com")
             self.node.post("/api/users/password-reset", {"email": buyer.email}, expect=202)
-        for user in (buyer, buyer, self.sign_up("other@example.com")):
-            self.buy(user, ticketId=self.offer(seller))
+        self.buy(self.sign_up("other@example.com"), ticketId=self.offer(seller))
+        orders = [self.buy(buyer, ticketId=self.offer(seller)) for _ in range(3)]
+        self.assertEqual(len(self.mails(buyer, "Your ticket")), 3)
         self.assertEqual(len(self.mails(buyer, "Reset")), 3)
         self.assertEqual(len(self.mails(seller, "Sold")), 2)
         self.assertEqual(sum(mail.to.startswith("victim") for mail in self.server.mails), 5)
 
-        self.buy(buyer, ticketId=self.offer(seller))
-        [kept] = eventually("a deferred ticket",
+        for order in orders:
+            self.node.post(f"/api/orders/{order}/refunds", {}, seller.session)
+        [kept] = eventually("a deferred notice",
                             lambda: [mail for mail in self.outbox()["next"] if "error" in mail])
-        self.assertEqual(kept["kind"], "confirmation")
+        self.assertEqual(kept["kind"], "refund")
         self.assertIn("mail.per_address_max", kept["error"])
         self.assertNotIn("could not be sent", self.node.log())
 

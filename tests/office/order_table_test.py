@@ -109,7 +109,8 @@ class OrderTable(OfficeShop):
         order = self.ann.hold(show)
         [ticket] = self.ann.pay(order)
         number = order["orderNumber"]
-        self.assertIn(f"The order number is {number}.", self.only_mail(self.ann, "Your ticket").text)
+        self.assertIn(f"The order number is {number}.",
+                      self.only_mail(self.ann, "Your ticket").text)
         for typed in (number, number.replace("-", ""), f"#{number}", " ".join(number),
                       number.replace("-", "\u2013")):
             self.assertEqual((self.found(typed), self.found(typed, self.ben)),

@@ -62,7 +62,8 @@ class Overview(OfficeShop):
         self.seller.publish()
         for person in (self.ann, self.ben):
             person.does("POST", f"shows/{show}/queue")
-        eventually("an admission", lambda: [date["queue"] for date in self.dates("waitingRoom=true")]
+        eventually("an admission",
+                   lambda: [date["queue"] for date in self.dates("waitingRoom=true")]
                    == [{"waiting": 1, "shopping": 1}])
         self.seller.does("POST", f"shows/{show}/stop")
         self.assertEqual(self.dates("waitingRoom=true"), [])

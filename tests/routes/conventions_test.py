@@ -36,7 +36,7 @@ UNRECORDED = {
         "startOnboarding createDashboardLink nextEvents"}
 
 # A repeat of these is refused, because the first request has ended its session.
-ENDING_THE_SESSION = {"setSecondFactor", "removeSecondFactor"}
+ENDING_THE_SESSION = {"setSecondFactor"}
 
 # These refuse If-Match: a POST with 400, and a DELETE with 412, because no ETag can match.
 UNVERSIONED = {

@@ -360,7 +360,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await press(owner.page, `Remove… ${editor.email}`);
   await inspect(owner.page, 'season-organisation');
   await press(owner.page, 'Remove this member');
-  await owner.page.getByRole('main').getByText(editor.email).waitFor({ state: 'detached' });
+  await owner.page.getByRole('region', { name: 'Members' }).getByText(editor.email).waitFor({ state: 'detached' });
   await goTo(editor.page, 'My shows');
   await sees(editor.page, /You are no longer a member of .Town Theatre/);
   await sees(editor.page, 'No shows found');

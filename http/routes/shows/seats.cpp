@@ -190,11 +190,9 @@ Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request& 
   const auto plan = co_await plan_of(*plans, context, of_show, show);
   const auto counts = co_await read_allocation(context, show, Allocator::ReadAvailability{true});
   ShowView view = show.view(context, &counts.state->availability);
-  if (!show.state->has_hidden_categories()) co_return seat_list(view, plan->plan, range);
-  view.is_for_member = co_await sees_hidden(context, request, show);
-  Response response = seat_list(view, plan->plan, range);
-  response.header("Cache-Control", "private, no-cache");
-  co_return response;
+  if (show.state->has_hidden_categories())
+    view.is_for_member = co_await sees_hidden(context, request, show);
+  co_return seat_list(view, plan->plan, range);  // a cache revalidates it by its content's ETag
 }
 
 Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,

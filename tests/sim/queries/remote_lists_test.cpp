@@ -134,9 +134,12 @@ struct QueriedShop : ShopCluster {
         pages<UnsettledRow>(std::bind_front(&OrderService::unsettled, &entry().orders));
     all["sales"] = pages<OrderRow>(std::bind_front(&PaymentService::sales_of, &money, the_seller));
     all["all orders"] = pages<OrderRow>(std::bind_front(&PaymentService::all_orders, &money));
+    // Each node bounds its own scan, so where an empty page of the table ends depends on placement.
+    const bool showed_cursors = std::exchange(shows_cursors, false);
     for (const UserId& seller : {the_seller, UserId{}})
       all["table " + seller.text] = pages<OrderRow>(
           std::bind_front(&AudienceService::orders, &entry().audience, OrderFilter{seller}));
+    shows_cursors = showed_cursors;
     all["tokens"] = pages<TokenRow>(std::bind_front(&SubscriptionDoor::tokens, &services()));
     all["subscriptions"] = one(services().subscriptions({}));
     all["log ends"] = one(services().end_of_log());
