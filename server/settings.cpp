@@ -262,6 +262,8 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.unapproved_bytes = per_day(config.accounts.unapproved_bytes_max);
   options.validation.refuses_common_passwords = config.accounts.refuse_common_passwords;
   options.invitation_needs_address = config.accounts.invitation_needs_address;
+  options.second_factor_keys = secrets.data_keys;
+  options.second_factor_keys.push_back(options.auth.key);
   options.recent_sign_in_ms = config.accounts.recent_sign_in_ms;
   options.sellers_need_approval = config.accounts.sellers_need_approval;
   options.payment_methods = payment_methods(config.payments.methods);

@@ -60,6 +60,8 @@ struct RouteOptions {
   std::size_t rate_limit_clients_max = 65'536;  // remembered, for each allowance
   DurationMs recent_sign_in_ms = 0;             // 0: any session will do
   bool invitation_needs_address = false;
+  // USHER_DATA_KEY, which a recovery keeps, and then JWT_KEY. Never empty.
+  std::vector<std::string> second_factor_keys = {""};
 
   // Prices are read and shown in one.
   [[nodiscard]] const Currency& currency() const { return validation.currency; }

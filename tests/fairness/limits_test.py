@@ -108,6 +108,12 @@ class Networks(FairShop):
         self.assertEqual(len(guest.does("GET", f"{path}/tickets")), 50)
         self.assertEqual(self.member().hold(free)["status"], "complete")
 
+    def test_neither_a_payment_nor_another_mailbox_completes_a_guests_free_order(self):
+        free, guest = self.seller.publish(price=0), self.neighbour()
+        guest.buy_as_guest(self.show)
+        order = guest.prove().order_as_guest(free, email="other@example.com").json
+        self.assertEqual(outcome(guest.pay_as_guest(order)), "403 address_unconfirmed")
+
     def test_an_unconfirmed_account_gets_free_tickets_by_the_same_link(self):
         free, account = self.seller.publish(price=0), self.neighbour().sign_up()
         order = account.hold(free)

@@ -88,6 +88,20 @@ class SecondFactors(FairShop):
                                    password="iloveyou123"), "400 common_password")
 
 
+class NewKey(FairShop):
+    def test_it_outlasts_the_new_jwt_key_of_a_recovery_if_there_is_a_data_key(self):
+        without = self.member().set_second_factor()
+        self.program.environment["USHER_DATA_KEY"] = "the data key of the fairness tests"
+        self.restart()
+        ann = self.member().set_second_factor()
+        self.program.environment["JWT_KEY"] = "another key, as a recovery makes one"
+        self.restart()
+        ann.node = without.node = self.node
+        self.assertEqual(ann.tries_to_sign_in(secondFactor=totp(ann.secret, 1)), "200")
+        self.assertEqual(without.tries_to_sign_in(secondFactor=totp(without.secret, 1)), WRONG)
+        self.assertEqual(without.tries_to_sign_in(secondFactor=without.recovery_codes[0]), "200")
+
+
 class TwoNodes(FairCluster):
     def test_a_code_and_a_link_work_once_through_all_nodes_at_the_same_time(self):
         ann = self.member().set_second_factor()

@@ -25,6 +25,13 @@ std::string sealing_key(std::string_view key) {
   return to_hex(hmac_of(without_bom(key), "usher second factor"));
 }
 
+std::optional<std::string> opened(const std::vector<std::string>& keys,
+                                  const SecondFactor& factor) {
+  for (const std::string& key : keys)
+    if (auto secret = unseal(sealing_key(key), factor.sealed_secret)) return secret;
+  return std::nullopt;
+}
+
 // People copy codes with the blanks and dashes that they are shown with.
 std::string bare(std::string_view typed) {
   std::string code;
@@ -63,12 +70,12 @@ std::string totp_secret_text(const std::string& secret) {
   return text;
 }
 
-std::optional<NewSecondFactor> enrol(std::string_view key, const std::string& secret,
-                                     std::string_view code, TimeMs now) {
+std::optional<NewSecondFactor> enrol(const std::vector<std::string>& keys,
+                                     const std::string& secret, std::string_view code, TimeMs now) {
   using namespace second_factors;
   const auto step = step_of(secret, bare(code), now);
   if (!step) return std::nullopt;
-  NewSecondFactor made{{seal(sealing_key(key), secret), {}, *step}, {}};
+  NewSecondFactor made{{seal(sealing_key(keys.front()), secret), {}, *step}, {}};
   for (std::size_t i = 0; i < SecondFactor::recovery_codes; ++i) {
     constexpr std::size_t group = 5;
     std::string text = to_hex(random_salt().substr(0, recovery_bytes));
@@ -79,7 +86,8 @@ std::optional<NewSecondFactor> enrol(std::string_view key, const std::string& se
   return made;
 }
 
-Task<> use_second_factor(Invocation call, std::string key, AccountKey account, std::string code) {
+Task<> use_second_factor(Invocation call, std::vector<std::string> keys, AccountKey account,
+                         std::string code) {
   using namespace second_factors;
   AccountService& accounts = call.market.accounts;
   Account::UseCode use;
@@ -88,8 +96,7 @@ Task<> use_second_factor(Invocation call, std::string key, AccountKey account, s
   } else {
     const Account::Command count = Account::CountAttempt{};
     const auto counted = co_await accounts.ask(account, count, call.ask_options());
-    const auto secret = unseal(sealing_key(key),
-                               counted.state->second_factor.value_or(SecondFactor{}).sealed_secret);
+    const auto secret = opened(keys, counted.state->second_factor.value_or(SecondFactor{}));
     if (!secret)
       co_return rejected_as(
           Rejection::wrong_second_factor,

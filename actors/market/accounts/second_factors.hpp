@@ -1,4 +1,5 @@
-// Setting up a second factor, and checking its codes. `key` is JWT_KEY, which seals the secret.
+// Setting up a second factor, and checking its codes. The first of `keys` seals a secret, and any
+// of them opens one.
 #pragma once
 
 #include <optional>
@@ -20,11 +21,13 @@ struct NewSecondFactor {
   std::vector<std::string> recovery_codes;  // shown once, and stored only as digests
 };
 // nullopt unless `code` shows that the user's app has the secret. That code is then used up.
-[[nodiscard]] std::optional<NewSecondFactor> enrol(std::string_view key, const std::string& secret,
-                                                   std::string_view code, TimeMs now);
+[[nodiscard]] std::optional<NewSecondFactor> enrol(const std::vector<std::string>& keys,
+                                                   const std::string& secret, std::string_view code,
+                                                   TimeMs now);
 
 // Uses up a code from the app or a recovery code. Rejections: wrong_second_factor and
 // second_factor_paused.
-Task<> use_second_factor(Invocation call, std::string key, AccountKey account, std::string code);
+Task<> use_second_factor(Invocation call, std::vector<std::string> keys, AccountKey account,
+                         std::string code);
 
 }  // namespace usher

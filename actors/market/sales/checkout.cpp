@@ -73,10 +73,10 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
   request.hold.terms = checkout.terms;
   if (const CallerStanding& standing = checkout.standing;
       standing.kind != CallerStanding::Kind::unjudged) {
-    request.hold.counting =
-        OrderCounting{request.hold.guest ? UserId{} : account_pool(call.market.rules, standing),
-                      request.hold.guest ? standing.payer : UserId{},
-                      standing.is_unproved() && call.market.rules.can_prove};
+    request.hold.counting = OrderCounting{
+        request.hold.guest ? UserId{} : account_pool(call.market.rules, standing),
+        request.hold.guest ? standing.payer : UserId{},
+        (request.hold.guest || standing.is_unproved()) && call.market.rules.can_prove};
     if (!checkout.ties.empty()) request.hold.ties = std::move(checkout.ties);
   }
   request.queued_as = std::move(checkout.queued_as);
@@ -293,15 +293,16 @@ static Task<UserId> earlier_payer(Invocation call, OrderId id) {
 Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::optional<OnceKey> key) {
   const CallerStanding standing = wanted.standing;
   if (standing.is_proved()) wanted.address = standing.pool.text;
-  // One mailbox must not complete the free orders of many addresses.
-  const bool has_proof = standing.is_proved() && !order_of_guest(call.user());
+  // A guest's free order needs the link to its own address, whatever else the caller has proved.
+  const bool is_guest = order_of_guest(call.user()).has_value();
+  const bool has_proof = standing.is_proved() && !is_guest;
   auto paid = co_await attempt(pay_within_limits(call, wanted, key, has_proof));
   const auto is_refused_as = [&paid](Rejection why) { return !paid && is(paid.error(), why); };
   const bool lacks_proof = is_refused_as(Rejection::address_unconfirmed);
   if (lacks_proof && !(call.market.rules.counts_by_proof && call.market.rules.can_prove)) {
     paid =
         co_await attempt(pay_within_limits(call, wanted, key, true));  // the settings have changed
-  } else if (lacks_proof ||
+  } else if ((lacks_proof && !is_guest) ||
              (standing.is_unproved() && is_refused_as(Rejection::too_many_declines))) {
     const auto payer = co_await attempt(earlier_payer(call, wanted.order));
     wanted.address = payer.value_or(UserId{}).text;

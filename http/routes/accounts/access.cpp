@@ -100,8 +100,8 @@ RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow acc
     asks.status = 403;
     co_return tl::unexpected{std::move(asks)};
   }
-  co_return co_await use_second_factor(context.call_by({}), context.options.auth.key, account.id,
-                                       typed);
+  co_return co_await use_second_factor(context.call_by({}), context.options.second_factor_keys,
+                                       account.id, typed);
 }
 
 RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,

@@ -70,7 +70,8 @@ Reply set_up(Context& context, const Request& request, const JsonValue& body,
   if (!secret)
     co_return field_error(code::invalid_link, phrase("This set-up has expired. Start again"),
                           "token");
-  const auto made = enrol(key, *secret, body.as_text("code").value_or(""), context.market.now());
+  const auto made = enrol(context.options.second_factor_keys, *secret,
+                          body.as_text("code").value_or(""), context.market.now());
   if (!made)
     co_return field_error(
         code::invalid_second_factor,
