@@ -349,6 +349,12 @@ CLI::Option* take_chain(CLI::App* command, std::string& chain) {
       ->check(is_named);
 }
 
+void add_doctor(CommandSet& all) {
+  auto [doctor, node] = all.add<std::string>(
+      &all.app(), "doctor", "Try a running shop's services, and say what is wrong", print_health);
+  take_node(doctor, node, running_node);
+}
+
 void add_archive(CommandSet& all) {
   auto* const group = all.app().add_subcommand("archive", "Work with the continuous archive");
   group->require_subcommand(1);
@@ -713,6 +719,7 @@ CommandSet::CommandSet()
   add_remove_backup(*this, backup);
   add_restore(*this);
   add_archive(*this);
+  add_doctor(*this);
   add_payments(*this);
   add_settle(*this);
   add_tokens(*this);

@@ -260,6 +260,10 @@ struct ArchiveSettings {
   std::int64_t keep_ms = 604'800'000;
 };
 
+struct HealthSettings {
+  std::int64_t every_ms = 0;  // 0: only when the operator asks
+};
+
 struct RateSettings {  // 0: no such limit
   std::size_t requests_per_second_per_client = 0;
   std::size_t signins_per_minute_per_client = 600;
@@ -319,9 +323,11 @@ struct Config {
   LogSettings log;
   BackupSettings backup;
   ArchiveSettings archive;
+  HealthSettings health;
   RateSettings rate;
   ClusterSettings cluster;
   std::vector<std::string> warnings;  // about deprecated keys; logged at start-up
+  bool has_chosen_currency = false;   // the file or a flag has named one
 };
 
 // One thing that is wrong, for the person who wrote it.

@@ -521,6 +521,10 @@ std::vector<Setting> all_settings() {
                "Delete a chain that has not been written for this long, unless it holds more "
                "events than the current one."),
 
+      duration(SETTING(health, every_ms), 0, day,
+               "How often to try Stripe, the mail server and the public URL, and to log what is "
+               "wrong. 0: only for `usher doctor`."),
+
       count(
           SETTING(rate, requests_per_second_per_client), 0, 1'000'000,
           "Request rate limit per client address; static files are exempt. Over the limit, the API "

@@ -210,6 +210,7 @@ std::string render_toml(const Config& config) {
       {"backup", "Backups of the running node (`usher backup --node`)."},
       {"archive",
        "The continuous archive (docs/operating/archive.md). Use the same on every node."},
+      {"health", "The health list (docs/operating/operations.md)."},
       {"rate", "Rate limits."},
       {"cluster", "Replication. JWT_KEY must be the same on all nodes."},
   };

@@ -5718,6 +5718,23 @@ paths:
               schema: {$ref: '#/components/schemas/Stats'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/health:
+    get:
+      tags: [operations]
+      operationId: listHealth
+      summary: What works and what does not, as this node sees it. Failures come first.
+      security: [{operator: []}]
+      parameters:
+        - {name: fresh, in: query, description: 'Try the outside services first, which can take 20 seconds.', schema: {type: boolean}}
+      responses:
+        '200':
+          description: The items. New ones may come.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/HealthItem'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/payments/unsettled:
     get:
       tags: [operations]
@@ -7182,6 +7199,14 @@ components:
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
+    HealthItem:
+      type: object
+      required: [name, status, text]
+      properties:
+        name: {type: string}
+        status: {type: string, enum: [ok, warning, failed]}
+        text: {type: string}
+        advice: {type: string, description: What to do. Absent if it is ok.}
     Outbox:
       type: object
       required: [transport, waiting, next]
@@ -7384,7 +7409,7 @@ components:
         inAnotherWay: {type: boolean, description: Present if the operator paid it outside the gateway.}
     Sale:
       type: object
-      required: [orderId, orderNumber, orderStatus, createdAt, holdUntil, currency, test, items, total,
+      required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total,
                  refunded, disputed, owed, payment, refunds, disputes]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
@@ -7639,7 +7664,7 @@ components:
       enum: [cancelled, unpaid, disputed, refund_due, charged_back, refunded, partly_refunded, no_tickets, paid]
     FoundOrder:
       type: object
-      required: [orderId, orderNumber, orderStatus, standing, createdAt, title, buyer, resale]
+      required: [orderId, orderStatus, createdAt, title, buyer, resale]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber'}

@@ -24,15 +24,7 @@ bool is_local_mail_server(const std::string& smtp_url) {
 MailerOptions mailer_options(const Config& config, const Secrets& secrets,
                              const std::string& address) {
   MailerOptions options;
-  options.transport = {.smtp_url = config.mail.smtp_url,
-                       .requires_tls = config.mail.starttls == "always" ||
-                                       (config.mail.starttls == "auto" &&
-                                        !is_local_mail_server(config.mail.smtp_url)),
-                       .user = config.mail.smtp_user,
-                       .password = secrets.smtp_password.value_or(""),
-                       .ca_file = config.mail.ca_file,
-                       .timeout_ms = config.mail.timeout_ms,
-                       .folder = config.mail.folder};
+  options.transport = transport_options(config, secrets);
   options.from = config.mail.from;
   options.from_name = config.mail.from_name;
   options.reply_to = config.mail.reply_to;
@@ -45,6 +37,18 @@ MailerOptions mailer_options(const Config& config, const Secrets& secrets,
 }
 
 }  // namespace
+
+MailTransportOptions transport_options(const Config& config, const Secrets& secrets) {
+  return {.smtp_url = config.mail.smtp_url,
+          .requires_tls =
+              config.mail.starttls == "always" ||
+              (config.mail.starttls == "auto" && !is_local_mail_server(config.mail.smtp_url)),
+          .user = config.mail.smtp_user,
+          .password = secrets.smtp_password.value_or(""),
+          .ca_file = config.mail.ca_file,
+          .timeout_ms = config.mail.timeout_ms,
+          .folder = config.mail.folder};
+}
 
 WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway) {
   constexpr std::uint64_t gateway_calls_per_order = 2;  // create and confirm
@@ -135,6 +139,9 @@ void Customers::add_figures(std::vector<http::Figure>& figures) const {
   const MailGauges& mail = impl_->gauges;
   figures.push_back({"usher_mail_waiting", "Mails in the outbox of the shards that this node leads",
                      static_cast<double>(mail.waiting.load())});
+  figures.push_back({"usher_mail_failing",
+                     "1 if mail waits and this node's last attempt to send one has failed",
+                     mail.is_failing && mail.waiting > 0 ? 1.0 : 0.0});
   counter("usher_mail_sent_total", "Mails delivered to the server or folder", mail.sent);
   counter("usher_mail_pdfs_total", "PDFs that this node has rendered for mail",
           impl_->mail_printer ? impl_->mail_printer->printed() : 0);

@@ -8,6 +8,7 @@
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
+#include "actors/market/mail/transport.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "config/config.hpp"
 #include "http/front/metrics.hpp"
@@ -22,6 +23,7 @@ namespace usher::cli {
 // Disables the development folder in production, and warns there if no mail is sent.
 void settle_mail_settings(Config& config, bool production);
 
+[[nodiscard]] MailTransportOptions transport_options(const Config& config, const Secrets& secrets);
 [[nodiscard]] WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway);
 
 class Customers {

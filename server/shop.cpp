@@ -155,6 +155,9 @@ http::RouteServices Shop::route_services() {
   services.backup = [this] {
     return from_callback<http::BackupTaken>(std::bind_front(&LiveBackups::make, &backups_));
   };
+  services.health = [this](bool is_fresh) {
+    return from_callback<http::HealthList>(std::bind_front(&Health::list, &health_, is_fresh));
+  };
   services.feed_names = names_;
   services.cluster_feed = feed_;
   services.gateway = &parts_.gateway;
@@ -200,6 +203,8 @@ std::vector<http::Figure> Shop::figures() const {
   all.push_back({"usher_archive_failures_total", "Rounds in which the archive could not be written",
                  archiver_ ? static_cast<double>(archiver_->failures()) : 0,
                  http::Figure::Kind::counter});
+  all.push_back({"usher_archive_failing", "1 if this node's last round could not write the archive",
+                 archiver_ && archiver_->is_failing() ? 1.0 : 0.0});
   customers_.add_figures(all);
   return all;
 }
@@ -238,7 +243,8 @@ http::FrontOptions Shop::front_settings() {
 tl::expected<void, std::string> Shop::start() {
   if (!load_takedowns(parts_.journal))
     log::error("cannot read the takedowns, so event replays may show removed titles");
-  start_if_it_can(parts_.place, node_);  // everything that it may call is there
+  start_if_it_can(parts_.place, node_);       // everything that it may call is there
+  node_.market().admission.keys().refresh();  // before a payment asks whether they can sign
   totals_keeper_.start();
   start_archiver();
   auto started = front_->start();
@@ -289,6 +295,7 @@ void Shop::look_around() {
                    std::chrono::steady_clock::now());
   if (reconciles && !not_ready_because())
     invoice_clerk_.look(context_->history(), std::chrono::steady_clock::now());
+  health_.look();
   ++looks_;
 }
 
@@ -319,6 +326,7 @@ bool Shop::stop() {
   delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
   bookkeeper_.stop();
   front_->stop();
+  health_.stop();
   reconciler_.stop();
   customers_.stop();
   if (archiver_) archiver_->stop();

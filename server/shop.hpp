@@ -24,6 +24,7 @@
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "server/bookkeeper.hpp"
 #include "server/customers.hpp"
+#include "server/health.hpp"
 #include "server/invoice_clerk.hpp"
 #include "server/live_backups.hpp"
 #include "server/record_relay.hpp"
@@ -111,6 +112,7 @@ class Shop {
   std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
+  Health health_{parts_.config, parts_.secrets, parts_.clock, [this] { return figures(); }};
 };
 
 }  // namespace usher::cli

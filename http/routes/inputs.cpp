@@ -1,6 +1,8 @@
 #include "http/routes/inputs.hpp"
 
+#include "actors/market/admission/admission_service.hpp"
 #include "http/requests/subscriptions.hpp"
+#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace guards {
@@ -9,6 +11,11 @@ namespace {
 std::optional<Response> unless_operator(Context& context, const Request& request) {
   if (is_operator(context.options.auth, request)) return std::nullopt;
   return not_authorized();
+}
+
+std::optional<Response> unless_signing(Context& context, const Request&) {
+  if (context.market.admission.keys().can_sign(context.market.now())) return std::nullopt;
+  return problem(failed_with(Failure::unavailable).value());
 }
 
 template <Allowance Used>
@@ -22,6 +29,7 @@ std::optional<Response> past_limit(Context& context, const Request& request) {
 }  // namespace guards
 
 const Guard operator_only{guards::unless_operator};
+const Guard can_issue_tickets{guards::unless_signing};
 const Guard sign_in_limit{guards::past_limit<Allowance::sign_ins>};
 const Guard sign_up_limit{guards::past_limit<Allowance::sign_ups>};
 const Guard link_limit{guards::past_limit<Allowance::links>};

@@ -7,10 +7,11 @@
 
 namespace usher::http {
 
-extern const Guard operator_only;  // 401
-extern const Guard sign_in_limit;  // 429, for each client
-extern const Guard sign_up_limit;  // likewise
-extern const Guard link_limit;     // likewise
+extern const Guard operator_only;      // 401
+extern const Guard sign_in_limit;      // 429, for each client
+extern const Guard sign_up_limit;      // likewise
+extern const Guard link_limit;         // likewise
+extern const Guard can_issue_tickets;  // 503, before any money is taken
 
 // The body is parsed once, however often these are called. They differ only where api.strict is
 // off, and only for a body that is not declared as JSON.

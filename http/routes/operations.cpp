@@ -1,4 +1,5 @@
 // Health, metrics, settings for the web client, and the operator's view.
+#include <array>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -51,6 +52,22 @@ Reply get_metrics(Context& context, const Request& request) {
 // GET /api/admin/stats  ->  200 | 401
 Reply get_stats(Context& context, const Request&) {
   co_return private_json(200, context.metrics.as_json(figures(context), context.market.now()));
+}
+
+// GET /api/admin/health?fresh  ->  200 | 401 | 404 | 503
+Reply list_health(Context& context, const Request& request) {
+  if (!context.services.health) co_return not_found();
+  const bool is_fresh = request.query_param("fresh") == "true";
+  const auto items = co_await context.services.health(is_fresh);
+  const auto write_item = [](JsonWriter& json, const HealthItem& item) {
+    constexpr std::array statuses{"ok", "warning", "failed"};
+    json.begin_object().field("name", item.name);
+    json.field("status", statuses.at(static_cast<std::size_t>(item.status)))
+        .field("text", item.text);
+    if (!item.advice.empty()) json.field("advice", item.advice);
+    json.end_object();
+  };
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(items, write_item); }));
 }
 
 // Backups belong to a node, so a repeat is answered from memory with the node's newest one.
@@ -107,6 +124,7 @@ void add_operation_routes(Routes& routes) {
       .on("GET", "/readyz", get_readiness)
       .on("GET", "/metrics", get_metrics)
       .on("GET", "/api/admin/stats", {get_stats, operator_only})
+      .on("GET", "/api/admin/health", {list_health, operator_only})
       .on("POST", "/api/admin/backup", {std::bind_front(post_backup, newest), operator_only},
           replayed_by({std::bind_front(replay_backup, newest), operator_only}))
       .on("GET", "/api/config", get_config);

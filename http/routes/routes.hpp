@@ -33,6 +33,16 @@ struct BackupTaken {
   std::vector<std::uint64_t> shard_ends;  // how many events of each it holds at least
 };
 
+// One line of the health list. Its texts are for the operator, in English, and have no secret.
+struct HealthItem {
+  enum class Status : std::uint8_t { ok, warning, failed };
+  std::string name;
+  Status status = Status::ok;
+  std::string text;
+  std::string advice = {};  // what to do, unless it is ok
+};
+using HealthList = std::vector<HealthItem>;
+
 struct RouteServices {
   std::shared_ptr<prometheus::Registry> registry;  // null: one of its own
   CollectFigures collect;                          // null: none
@@ -58,6 +68,8 @@ struct RouteServices {
   // Gauges::partial_reads, and the number of shards that are down. Null: this node is alone.
   std::function<std::uint64_t()> partial_reads = {};
   std::function<std::size_t()> shards_down = {};
+  // With `true`, it first tries the outside services again. Null: this node has no list.
+  std::function<Task<HealthList>(bool)> health = {};
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

@@ -137,6 +137,11 @@ bool KeyRing::hear(std::string_view news) {
   return true;
 }
 
+bool KeyRing::can_sign(TimeMs now) const {
+  const std::lock_guard lock{mutex_};
+  return !copy_.state || copy_.state->signer_of(CodeId::draw(now * 1'000, 0, 0)).has_seed();
+}
+
 KeyRing::Counts KeyRing::counts() const {
   const std::lock_guard lock{mutex_};
   return copy_.state ? key_ring::counts_of(*copy_.state) : Counts{};

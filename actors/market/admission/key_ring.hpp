@@ -42,6 +42,8 @@ class KeyRing {
   // False if the news is about something else.
   bool hear(std::string_view news);
   [[nodiscard]] Counts counts() const;
+  // False if this node cannot decrypt the key that would sign a ticket sold now.
+  [[nodiscard]] bool can_sign(TimeMs now) const;
 
  private:
   using Steady = std::chrono::steady_clock;

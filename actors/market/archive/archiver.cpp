@@ -64,6 +64,7 @@ void Archiver::look() {
   if (history == 0) {
     current_.reset();
     complete_at_ = 0;
+    is_failing_ = false;
     return;
   }
   if (complete_at_ == 0) complete_at_ = runtime_.clock.now_ms();
@@ -74,6 +75,7 @@ void Archiver::look() {
   } catch (const std::exception& error) {
     done = tl::unexpected{std::string{error.what()}};
   }
+  is_failing_ = !done;
   if (done) {
     if (!std::exchange(last_error_, {}).empty()) log::info("the archive is being written again");
     return;

@@ -46,6 +46,7 @@ class Archiver {
   // For how long acknowledged writes may have been waiting. 0 if another node archives.
   [[nodiscard]] DurationMs age_ms() const;
   [[nodiscard]] std::uint64_t failures() const { return failures_; }
+  [[nodiscard]] bool is_failing() const { return is_failing_; }  // in the last round
 
  private:
   using Steady = std::chrono::steady_clock;
@@ -70,6 +71,7 @@ class Archiver {
   const ArchiverOptions options_;
   std::atomic<bool> is_stopping_{false};
   std::atomic<Steady::time_point> give_up_at_{Steady::time_point::max()};
+  std::atomic<bool> is_failing_{false};
   std::atomic<TimeMs> complete_at_{0};
   std::atomic<std::uint64_t> failures_{0};
   const Archive archive_;

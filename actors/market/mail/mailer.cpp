@@ -224,12 +224,16 @@ void Mailer::count(const MailRow& mail, const Mail::Command& result) {
     if (!is_failed_attempt(result)) return;
     ++failures_in_a_row_;
     ++gauges_.failures;
+    gauges_.is_failing = true;
     return log::warn("mail could not be sent and will be retried",
                      {{"mail", mail.id.hex()}, {"why", deferred->error}});
   }
   const MailOutcome outcome = std::get<Mail::Finish>(result).outcome;
   ++(outcome == MailOutcome::sent ? gauges_.sent : gauges_.dropped);
-  if (outcome == MailOutcome::sent) failures_in_a_row_ = 0;
+  if (outcome == MailOutcome::sent) {
+    failures_in_a_row_ = 0;
+    gauges_.is_failing = false;
+  }
   if (outcome == MailOutcome::rejected || outcome == MailOutcome::expired)
     log::warn(
         "mail was dropped",

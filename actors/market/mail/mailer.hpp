@@ -39,6 +39,7 @@ struct MailGauges {
   std::atomic<std::uint64_t> sent{0};
   std::atomic<std::uint64_t> dropped{0};
   std::atomic<std::uint64_t> failures{0};
+  std::atomic<bool> is_failing{false};  // no mail was sent since the last failure
 };
 
 class Mailer {

@@ -122,6 +122,16 @@ class MailTransport::Connection {
                      .is_about_recipient = true};
   }
 
+  // The connection cannot send mail afterwards.
+  std::optional<MailError> probe() {
+    set(CURLOPT_UPLOAD, 0L);
+    set(CURLOPT_NOBODY, 1L);
+    set(CURLOPT_CUSTOMREQUEST, "NOOP");
+    const CURLcode result = curl_easy_perform(handle_);
+    if (result == CURLE_OK) return std::nullopt;
+    return MailError{curl_easy_strerror(result)};
+  }
+
  private:
   template <class Value>
   void set(CURLoption option, Value value) {
@@ -140,6 +150,10 @@ MailTransport::~MailTransport() = default;
 
 std::optional<MailError> MailTransport::deliver(const MailMessage& message) {
   return options_.smtp_url.empty() ? write(message) : send(message);
+}
+
+std::optional<MailError> MailTransport::probe() {
+  return Connection{options_, is_aborted_}.probe();
 }
 
 std::optional<MailError> MailTransport::send(const MailMessage& message) {

@@ -30,6 +30,8 @@ class MailTransport {
 
   // Any thread. nullopt: delivered.
   [[nodiscard]] std::optional<MailError> deliver(const MailMessage& message);
+  // Connects to the server and logs in, but sends no mail. nullopt: that worked.
+  [[nodiscard]] std::optional<MailError> probe();
   // Makes current and later SMTP transfers fail within about a second.
   void abort() { is_aborted_ = true; }
 

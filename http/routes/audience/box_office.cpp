@@ -132,7 +132,9 @@ Reply list_owed(Context& context, const Request& request, const UserId& seller,
 void add_box_office_routes(Routes& routes) {
   using namespace box_office_routes;
   const Repeats as_it_is = replayed_by(replay_sale);
-  routes.on("POST", "/api/box-office/sales", {post_sale, form_body, user_or_key}, claims_key)
+  routes
+      .on("POST", "/api/box-office/sales", {post_sale, can_issue_tickets, form_body, user_or_key},
+          claims_key)
       .on("GET", "/api/box-office/report",
           {get_report, allowed_to(Action::sell_at_counter, period_for)})
       .on("GET", "/api/box-office/owed",

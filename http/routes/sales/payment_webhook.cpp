@@ -1,6 +1,9 @@
 // Events from Stripe: /api/payments/webhook.
+#include <bit>
+
 #include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
+#include "base/log/log.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -16,7 +19,10 @@ Response event_received(Context& context) {
 }
 
 Response event_rejected(Context& context, ErrorCode why, const std::string& message) {
-  ++context.payment_counters.webhooks_rejected;
+  // Anybody can send one, so ever fewer are logged.
+  if (const std::uint64_t count = ++context.payment_counters.webhooks_rejected;
+      std::has_single_bit(count))
+    log::warn("refused an event at Stripe's webhook", {{"why", message}, {"count", count}});
   return error_response(400, why, message);
 }
 

@@ -107,7 +107,9 @@ Reply post_sale_sync(Context& context, const Request& request, const JsonValue& 
 }  // namespace
 
 void add_payment_routes(Routes& routes) {
-  routes.on("POST", "/api/payments", {post_payment, json_body, user_or_guest}, claims_key)
+  routes
+      .on("POST", "/api/payments", {post_payment, can_issue_tickets, json_body, user_or_guest},
+          claims_key)
       .on("GET", "/api/orders/:id/payment", {get_sale, access_sale})
       .on("POST", "/api/orders/:id/payment/sync", {post_sale_sync, json_body, access_sale},
           harmless_repeats);

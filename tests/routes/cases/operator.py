@@ -124,6 +124,10 @@ def get_config(shop):
     return Call(shop, {}, wanted={"titleLengthMax": 200, "pageLimitMax": 200})
 
 
+def list_health(shop):
+    return Call(shop, OPERATOR, wanted=lambda items: "disk" in [each["name"] for each in items])
+
+
 def get_stats(shop):
     return Call(shop, OPERATOR, wanted={"routes": bool})
 

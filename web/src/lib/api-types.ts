@@ -3584,6 +3584,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What works and what does not, as this node sees it. Failures come first. */
+        get: operations["listHealth"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/payments/unsettled": {
         parameters: {
             query?: never;
@@ -4538,6 +4555,14 @@ export interface components {
             /** @description The operator's network address. */
             client: string;
         };
+        HealthItem: {
+            name: string;
+            /** @enum {string} */
+            status: "ok" | "warning" | "failed";
+            text: string;
+            /** @description What to do. Absent if it is ok. */
+            advice?: string;
+        };
         Outbox: {
             /** @enum {string} */
             transport: "smtp" | "folder" | "off";
@@ -4770,7 +4795,7 @@ export interface components {
         };
         Sale: {
             orderId: components["schemas"]["Id"];
-            orderNumber: components["schemas"]["OrderNumber"];
+            orderNumber?: components["schemas"]["OrderNumber"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -5095,8 +5120,8 @@ export interface components {
         OrderStanding: "cancelled" | "unpaid" | "disputed" | "refund_due" | "charged_back" | "refunded" | "partly_refunded" | "no_tickets" | "paid";
         FoundOrder: {
             orderId: components["schemas"]["Id"];
-            orderNumber: components["schemas"]["OrderNumber"];
-            standing: components["schemas"]["OrderStanding"];
+            orderNumber?: components["schemas"]["OrderNumber"];
+            standing?: components["schemas"]["OrderStanding"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -15178,6 +15203,32 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listHealth: {
+        parameters: {
+            query?: {
+                /** @description Try the outside services first, which can take 20 seconds. */
+                fresh?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The items. New ones may come. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HealthItem"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
     };

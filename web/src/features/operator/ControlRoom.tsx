@@ -6,6 +6,7 @@ import { Form } from '@/components/Form';
 import { Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
+import { Health } from './Health';
 import { nodeOf, nodesOf, type Readings } from './samples';
 import { Worries } from './Worries';
 import css from './operator.module.css';
@@ -73,6 +74,7 @@ function Board({ token, notices, children, onLeave }: Props & { token: string; o
     <div className={css.board}>
       {state === 'away' && <Notice tone="wait">The node is not answering. Trying again every second.</Notice>}
       {nodes.length > 1 && <NodeChoice nodes={nodes} shown={node} onChoose={setWanted} />}
+      {latest && <Health token={token} />}
       {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
       {latest && notices(token)}
       {latest && children(token, { samples, latest })}

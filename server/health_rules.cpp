@@ -1,0 +1,198 @@
+#include "server/health_rules.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace usher::cli {
+namespace health_rules {
+namespace {
+
+using enum http::HealthItem::Status;
+using Item = http::HealthItem;
+
+constexpr std::int64_t minute_s = 60, hour_s = 60 * minute_s, day_s = 24 * hour_s;
+constexpr std::int64_t archive_age_s_max = 5 * minute_s, backup_age_s_max = 2 * day_s;
+constexpr std::int64_t unsettled_s_max = hour_s, certificate_s_min = 7 * day_s;
+constexpr std::int64_t disk_percent_low = 20, disk_percent_min = 10;
+
+struct Shop {
+  const Config& config;
+  const Secrets& secrets;
+  const std::vector<http::Figure>& figures;
+  std::int64_t now_s;
+
+  // Zero if this node does not have it.
+  [[nodiscard]] double value(std::string_view name) const {
+    const auto found = std::ranges::find(figures, name, &http::Figure::name);
+    return found == figures.end() ? 0 : found->value;
+  }
+  [[nodiscard]] std::int64_t whole(std::string_view name) const {
+    return static_cast<std::int64_t>(value(name));
+  }
+  // What a shop with pretend money can do without is only a warning there.
+  [[nodiscard]] Item::Status serious() const {
+    return config.payments.uses_stripe() ? failed : warning;
+  }
+};
+
+std::string time_text(std::int64_t seconds) {
+  if (seconds < 2 * hour_s) return std::to_string(seconds / minute_s) + " min";
+  return seconds < 2 * day_s ? std::to_string(seconds / hour_s) + " hours"
+                             : std::to_string(seconds / day_s) + " days";
+}
+
+Item card_form(const Shop& shop) {
+  if (!shop.config.payments.uses_stripe())
+    return {"card_form", warning, "Payments are pretend, because payments.gateway is sandbox.",
+            "To take money, follow docs/operating/deployment.md."};
+  if (shop.config.payments.stripe_publishable_key.empty())
+    return {"card_form", failed, "The page has no card form, so buyers cannot pay there.",
+            "Set payments.stripe_publishable_key."};
+  return {"card_form", ok, "The page has a publishable key for its card form."};
+}
+
+// A stranger can send an event with a wrong signature, so that alone is no failure.
+Item webhook(const Shop& shop) {
+  if (shop.secrets.stripe_webhook_secrets.empty())
+    return {"webhook", failed,
+            "Stripe's events are refused, so disputes and some payments are noticed late.",
+            "Register the webhook at Stripe, and set STRIPE_WEBHOOK_SECRET."};
+  const std::int64_t accepted = shop.whole("usher_payment_webhooks_total"),
+                     refused = shop.whole("usher_payment_webhooks_rejected_total");
+  const std::string counts =
+      "Events from Stripe since this node started: " + std::to_string(accepted) + " accepted, " +
+      std::to_string(refused) + " refused.";
+  if (accepted > 0) return {"webhook", ok, counts};
+  return {"webhook", warning, counts,
+          refused > 0
+              ? "Check that STRIPE_WEBHOOK_SECRET is the endpoint's signing secret."
+              : "Only an event can prove STRIPE_WEBHOOK_SECRET, so look again after a purchase."};
+}
+
+Item currency(const Shop& shop) {
+  const std::string text = "Prices are in " + shop.config.payments.currency;
+  if (shop.config.has_chosen_currency) return {"currency", ok, text + "."};
+  return {"currency", warning, text + ", because no currency is set.",
+          "Set payments.currency. For another one, start again with an empty data directory before "
+          "you sell."};
+}
+
+Item mail_settings(const Shop& shop) {
+  const Config& config = shop.config;
+  if (!config.mail.is_on() || config.mail.smtp_url.empty())
+    return {"mail_settings", shop.serious(), "No mail reaches buyers.",
+            "Set mail.smtp_url: docs/operating/mail.md."};
+  if (config.mail.from == MailSettings{}.from)
+    return {"mail_settings", shop.serious(),
+            "Mail has no sender of your own, so most servers refuse it.", "Set mail.from."};
+  if (config.server.public_url.empty())
+    return {"mail_settings", shop.serious(), "Links in mail lead to this node's local address.",
+            "Set server.public_url."};
+  return {"mail_settings", ok, "Mail is sent from " + config.mail.from + "."};
+}
+
+Item signing_keys(const Shop& shop) {
+  if (shop.value("usher_signing_keys_unreadable") > 0)
+    return {"signing_keys", failed,
+            "USHER_DATA_KEY does not open a key that signs tickets. If that is the current key, "
+            "this node takes no payments.",
+            "Put the shop's original USHER_DATA_KEY back, and restart."};
+  if (shop.secrets.data_keys.empty() || shop.value("usher_signing_keys_unencrypted") > 0)
+    return {"signing_keys", warning, "Whoever gets a backup can forge tickets.",
+            "Set USHER_DATA_KEY, and encrypt the signing keys: docs/reference/tickets.md."};
+  return {"signing_keys", ok, "The keys that sign tickets are readable, and are stored encrypted."};
+}
+
+Item copies(const Shop& shop) {
+  if (!shop.config.archive.url.empty()) {
+    const std::int64_t age_s = shop.whole("usher_archive_age_seconds");
+    if (shop.value("usher_archive_failing") > 0 || age_s > archive_age_s_max)
+      return {"backup", failed,
+              "The archive is failing or slow, and is " + time_text(age_s) + " behind.",
+              "The node's log says why. Check archive.url and its credentials."};
+    return {"backup", ok,
+            age_s == 0 && shop.config.cluster.is_on() ? "The archive is not behind on this node."
+                                                      : "The archive is up to date."};
+  }
+  const std::int64_t taken_s = shop.whole("usher_backup_taken_seconds");
+  const std::string advice = "Set archive.url, or run `usher backup` every day.";
+  if (taken_s == 0) return {"backup", warning, "This node has no archive and no backup.", advice};
+  const std::string text = "The newest backup is " + time_text(shop.now_s - taken_s) + " old.";
+  return shop.now_s - taken_s > backup_age_s_max ? Item{"backup", failed, text, advice}
+                                                 : Item{"backup", ok, text};
+}
+
+Item disk(const Shop& shop) {
+  const std::int64_t percent = 100 * shop.whole("usher_disk_free_bytes") /
+                               std::max<std::int64_t>(shop.whole("usher_disk_bytes"), 1);
+  const std::string text = std::to_string(percent) + "% of the data directory's disk is free.";
+  if (percent >= disk_percent_low) return {"disk", ok, text};
+  return {"disk", percent < disk_percent_min ? failed : warning, text,
+          "Make room. The node stops when its disk is full."};
+}
+
+Item outbox(const Shop& shop) {
+  const std::string text =
+      "Mails that wait on this node: " + std::to_string(shop.whole("usher_mail_waiting")) + ".";
+  if (shop.value("usher_mail_failing") == 0) return {"outbox", ok, text};
+  return {"outbox", failed, text + " The last attempt has failed.",
+          "The tab Mail of the operator's page shows the server's reply."};
+}
+
+Item money(const Shop& shop) {
+  const std::string advice =
+      "The tab Money of the operator's page lists them. See docs/operating/runbook.md.";
+  if (shop.value("usher_ledger_awaits_reconciliation") > 0)
+    return {"money", failed, "Refunds and payouts wait after a restore.",
+            "Run `usher payments reconcile`: docs/operating/recovery.md."};
+  if (const auto waits_s = shop.whole("usher_oldest_unsettled_payment_seconds");
+      waits_s > unsettled_s_max)
+    return {"money", failed,
+            "A payment or refund has had no outcome for " + time_text(waits_s) + ".",
+            "`usher payments` lists them. See docs/operating/runbook.md."};
+  std::string waiting;
+  if (const auto disputes = shop.whole("usher_disputes_open"); disputes > 0)
+    waiting += " Disputes that wait for a decision: " + std::to_string(disputes) + ".";
+  if (shop.value("usher_ledger_owed") > 0) waiting += " Some buyers wait for a refund.";
+  if (!waiting.empty()) return {"money", warning, waiting.substr(1), advice};
+  return {"money", ok, "This node knows of no dispute or refund that waits."};
+}
+
+Item certificate(const Shop& shop) {
+  const std::int64_t left_s = shop.whole("usher_certificate_ends_seconds") - shop.now_s;
+  const std::string text = left_s < 0
+                               ? "The TLS certificate is no longer valid."
+                               : "The TLS certificate is valid for " + time_text(left_s) + ".";
+  if (left_s >= certificate_s_min) return {"certificate", ok, text};
+  return {"certificate", left_s < 0 ? failed : warning, text,
+          "Renew it, and send the node SIGHUP."};
+}
+
+Item cluster(const Shop& shop) {
+  const std::int64_t down = shop.whole("usher_shards_without_leader");
+  if (down == 0) return {"cluster", ok, "Every shard has a leader."};
+  return {"cluster", failed, "Shards without a leader: " + std::to_string(down) + ".",
+          "`usher cluster status` names the missing nodes."};
+}
+
+}  // namespace
+}  // namespace health_rules
+
+http::HealthList judge_health(const Config& config, const Secrets& secrets,
+                              const std::vector<http::Figure>& figures, TimeMs now) {
+  namespace rules = health_rules;
+  const rules::Shop shop{config, secrets, figures, now / 1'000};
+  http::HealthList list;
+  for (const auto rule : {rules::card_form, rules::currency, rules::mail_settings,
+                          rules::signing_keys, rules::copies, rules::disk, rules::money})
+    list.push_back(rule(shop));
+  if (config.payments.uses_stripe()) list.push_back(rules::webhook(shop));
+  if (config.mail.is_on()) list.push_back(rules::outbox(shop));
+  if (config.tls.is_on()) list.push_back(rules::certificate(shop));
+  if (config.cluster.is_on()) list.push_back(rules::cluster(shop));
+  return list;
+}
+
+}  // namespace usher::cli

@@ -1,0 +1,150 @@
+"""Each secret and each address is made wrong in turn, and the health list names it."""
+import json
+import os
+import subprocess
+import threading
+import unittest
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from aiosmtpd.smtp import AuthResult
+from node_process import reserved_port
+from shop_case import ShopCase
+from program import OPERATOR, SECRETS, eventually
+
+RIGHT = {"STRIPE_KEY": "sk_test_the_right_one", "STRIPE_WEBHOOK_SECRET": "whsec_the_right_one",
+         "SMTP_PASSWORD": "the right password", "USHER_DATA_KEY": "the-right-data-key-of-32-bytes-or-more"}
+WRONG = {name: value.replace("right", "wrong") for name, value in RIGHT.items()}
+
+
+class Stripe(BaseHTTPRequestHandler):
+    def do_GET(self):
+        is_right = self.headers["Authorization"] == f"Bearer {RIGHT['STRIPE_KEY']}"
+        rows = self.server.endpoints if "webhook_endpoints" in self.path else []
+        body = {"object": "list", "data": rows, "has_more": False} if is_right else {
+            "error": {"message": f"Invalid API Key provided: {self.headers['Authorization']}"}}
+        self.send_response(200 if is_right else 401)
+        self.end_headers()
+        self.wfile.write(json.dumps(body).encode())
+
+    def log_message(self, *_):
+        pass
+
+
+def log_in(_server, _session, _envelope, _mechanism, login):
+    return AuthResult(success=login.password.decode() == RIGHT["SMTP_PASSWORD"], handled=False)
+
+
+class Health(ShopCase):
+    def setUp(self):
+        super().setUp()
+        self.start_mail_server(authenticator=log_in, auth_require_tls=False)
+        self.stripe = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), Stripe))
+        threading.Thread(target=self.stripe.serve_forever, args=(0.02,), daemon=True).start()
+        self.addCleanup(self.stripe.shutdown)
+        self.address, self.nowhere = (f"127.0.0.1:{reserved_port()}" for _ in range(2))
+        self.stripe.endpoints = [{"url": f"http://{self.address}/api/payments/webhook",
+                                  "status": "enabled"}]
+        self.settings |= {
+            "payments.gateway": "stripe_intents", "payments.currency": "eur",
+            "payments.stripe_base_url": f"http://127.0.0.1:{self.stripe.server_port}",
+            "payments.stripe_publishable_key": "pk_test_one", "mail.smtp_user": "tickets",
+            "mail.from": "tickets@example.com", "server.public_url": f"http://{self.address}",
+            "archive.url": f"file://{self.folder}/archive", "archive.every": "100ms"}
+        self.node = None
+
+    def restart(self, settings=None, **secrets):
+        if self.node:
+            self.kill()
+        self.program.environment = RIGHT | secrets
+        self.start(settings, "--listen", self.address)
+
+    def doctor(self):
+        """The names of the items that are not ok, by status. The disk is the test machine's."""
+        done = subprocess.run([os.environ["USHER_BIN"], "doctor", "--node", self.address],
+                              env=SECRETS, text=True, capture_output=True)
+        rows = [line.split()[:2] for line in done.stdout.splitlines() if line[0] != " "]
+        self.assertEqual(done.returncode, int("failed" in dict(rows)), done.stderr)
+        for secret in *RIGHT.values(), *WRONG.values():
+            self.assertNotIn(secret, done.stdout + self.node.log())
+        return {status: sorted(name for each, name in rows if each == status and name != "disk")
+                for status in ("failed", "warning")}
+
+    def item(self, name):
+        items = self.node.get("/api/admin/health", OPERATOR).json
+        return next(each for each in items if each["name"] == name)
+
+    def test_a_right_shop_only_waits_for_its_first_event(self):
+        self.restart()
+        self.assertEqual(self.doctor(), {"failed": [], "warning": ["webhook"]})
+        self.assertEqual(self.server.mails, [])
+
+    def test_each_wrong_or_missing_secret_and_address_is_named(self):
+        for item, settings, secrets in (
+                ("stripe", {}, {"STRIPE_KEY": WRONG["STRIPE_KEY"]}),
+                ("stripe", {"payments.stripe_base_url": f"http://{self.nowhere}"}, {}),
+                ("card_form", {"payments.stripe_publishable_key": ""}, {}),
+                ("webhook", {}, {"STRIPE_WEBHOOK_SECRET": ""}),
+                ("mail_server", {}, {"SMTP_PASSWORD": WRONG["SMTP_PASSWORD"]}),
+                ("mail_server", {}, {"SMTP_PASSWORD": ""}),
+                ("mail_server", {"mail.smtp_url": f"smtp://{self.nowhere}"}, {}),
+                ("mail_settings", {"mail.smtp_url": ""}, {}),
+                ("mail_settings", {"server.public_url": ""}, {}),
+                ("public_url", {"server.public_url": f"http://{self.nowhere}"}, {}),
+                ("public_url", {"server.public_url": self.settings["payments.stripe_base_url"]}, {}),
+                ("public_url", {"server.public_url": "https://tickets.example.com"}, {})):
+            with self.subTest(item, settings=settings, secrets=list(secrets)):
+                self.restart(settings, **secrets)
+                self.assertEqual(self.doctor()["failed"], [item])
+
+    def test_an_archive_that_cannot_be_written_is_named(self):
+        (self.folder / "file").touch()
+        self.restart({"archive.url": f"file://{self.folder}/file/archive"})
+        eventually("the failure", lambda: self.item("backup")["status"] == "failed")
+
+    def test_a_missing_currency_backup_or_webhook_is_a_warning(self):
+        del self.settings["payments.currency"]
+        self.stripe.endpoints[0]["status"] = "disabled"
+        self.restart({"archive.url": ""})
+        self.assertEqual(self.doctor()["warning"],
+                         ["backup", "currency", "webhook", "webhook_endpoint"])
+
+    def test_refused_events_are_logged_and_listed_but_are_no_failure(self):
+        self.restart()
+        for _ in range(3):
+            self.node.post("/api/payments/webhook", {}, {"Stripe-Signature": "t=1,v1=00"}, 400)
+        self.node.wait_for_log("refused an event")
+        item = self.item("webhook")
+        self.assertEqual((item["status"], item["text"][-10:]), ("warning", "3 refused."))
+
+    def test_mail_that_the_server_refuses_is_named(self):
+        self.restart()
+        self.server.refusals += ["451 Try later"] * 100
+        self.sign_up("ann@example.com")
+        eventually("the failure", lambda: self.item("outbox")["status"] == "failed")
+
+    def test_a_node_logs_the_list_at_its_start_and_then_each_change(self):
+        self.restart({"health.every": "200ms"})
+        self.node.wait_for_log("health: ok item=mail_server")
+        self.server.close()
+        self.node.wait_for_log("health: failed item=mail_server")
+        self.assertEqual(self.node.log().count("item=stripe "), 1)
+
+    def test_a_shop_that_cannot_issue_a_ticket_takes_no_money(self):
+        sandbox = {"payments.gateway": "sandbox", "archive.url": ""}
+        self.restart(sandbox)
+        seller, buyer = self.sign_up("seller@example.com"), self.sign_up("buyer@example.com")
+        wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 1}]}
+        self.node.get(f"/api/orders/{self.buy(buyer, **wanted)}/tickets", buyer.session)
+        order = self.node.post("/api/orders", wanted, buyer.session).json["id"]
+        payment = {"orderId": order, "token": "tok_visa"}
+        for key in WRONG["USHER_DATA_KEY"], "":
+            self.restart(sandbox, USHER_DATA_KEY=key)
+            self.node.post("/api/payments", payment, buyer.session, 503)
+            self.node.post("/api/box-office/sales", wanted | {"payment": "cash"}, seller.session, 503)
+            self.assertEqual(self.doctor()["failed"], ["signing_keys"])
+        self.restart(sandbox)
+        self.node.post("/api/payments", payment, buyer.session)
+
+
+if __name__ == "__main__":
+    unittest.main()
