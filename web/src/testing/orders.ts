@@ -1,9 +1,8 @@
 // The staff's table and page of orders, for component tests.
+import type { Found } from '@/app/pages/organiser/orders/desk';
 import type { Sale, Schemas } from '@/lib/schema';
 import type { FakeServer } from './fakeServer';
 import { answer } from './shows';
-
-type Found = Schemas['FoundOrder'];
 
 export function foundOf(sale: Sale, over: Partial<Found> = {}): Found {
   const { orderId, orderNumber, orderStatus, createdAt, showId, show, total, boxOffice } = sale;

@@ -15,17 +15,15 @@ import { formatDateTime } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { occasionText } from '@/lib/occasion';
 import { Link } from '@/lib/router';
-import type { Sale, Schemas } from '@/lib/schema';
+import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { MoveSeats } from '../seats/MoveSeats';
 import { useSeatTitles } from '../seats/useSeatTitles';
-import type { Desk } from './desk';
+import type { Desk, People } from './desk';
 import { OrderBuyer } from './OrderBuyer';
 import { StandingBadge } from './OrderRows';
 import { OrderTickets } from './OrderTickets';
 import css from './orders.module.css';
-
-type People = Schemas['OrderPeople'];
 
 /** The operator's read enters the audit log, so it is repeated only after a change. */
 export function usePeople(desk: Desk, orderId: string): UseQueryResult<People> {
