@@ -47,6 +47,7 @@ test('a user confirms the address, resets and changes the password, and closes t
   expect(download.suggestedFilename()).toBe('usher-account.json');
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ account: { email }, truncated: false });
   await submit(page, 'Close account for good', { 'Password, to confirm': 'third word' });
+  await page.getByRole('button', { name: 'Yes, close it' }).click();
   await page.getByRole('navigation').getByRole('link', { name: 'Sign in' }).waitFor();
   await page.getByRole('main').getByText('Your account is closed.').waitFor();
 });

@@ -40,7 +40,7 @@ function SignInOnDemand(): ReactNode {
 
 export function Frame({ routes }: { routes: Route[] }) {
   useLingui(); // another language renders everything below again, and keeps what was typed
-  const { turn, elsewhere } = useWhoIsHere();
+  const { turn, elsewhere, wasSignedIn } = useWhoIsHere();
   const live = useLiveFeed();
   const user = useCurrentUser();
   const { path } = useLocation();
@@ -49,7 +49,7 @@ export function Frame({ routes }: { routes: Route[] }) {
   const isIncomplete = useSyncExternalStore(watchLists, areListsIncomplete);
   const news = (elsewhere !== undefined || isIncomplete) && (
     <Suspense fallback={null}>
-      {elsewhere !== undefined && <SessionNotice key={`${turn} ${elsewhere?.id}`} who={elsewhere} />}
+      {elsewhere !== undefined && <SessionNotice key={`${turn} ${elsewhere?.id}`} who={elsewhere} wasSignedIn={wasSignedIn} />}
       {isIncomplete && <IncompleteNotice />}
     </Suspense>
   );

@@ -8,7 +8,7 @@ import { announce } from '@/lib/announce';
 import { useLocation, wayIn } from '@/lib/router';
 import type { CurrentUser } from '@/lib/schema';
 
-export function SessionNotice({ who }: { who: CurrentUser | null }) {
+export function SessionNotice({ who, wasSignedIn }: { who: CurrentUser | null; wasSignedIn: boolean }) {
   const { path } = useLocation();
   const isSignIn = path.startsWith('/auth/');
   const [at, setAt] = useState(path);
@@ -25,7 +25,7 @@ export function SessionNotice({ who }: { who: CurrentUser | null }) {
   const signIn = !who && !isSignIn && <ButtonLink to={wayIn()}>{t`Sign in`}</ButtonLink>;
   return (
     <Notice tone="wait" title={title} actions={signIn}>
-      {who ? t`That happened in another tab. Nothing was done under the wrong name.` : t`In another tab, on another device, or because your session has ended.`}
+      {who ? wasSignedIn && t`That happened in another tab. Nothing was done under the wrong name.` : t`In another tab, on another device, or because your session has ended.`}
     </Notice>
   );
 }

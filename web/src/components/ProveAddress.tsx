@@ -5,28 +5,29 @@ import { mailLink, useAccount } from '@/lib/account';
 import { hasCode } from '@/lib/api';
 import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
+import type { ButtonLook } from './Button';
 import { CommandForm } from './CommandForm';
 
 interface Props {
   email?: string; // a guest's; without it and without a user, the form asks
   label?: string;
+  look?: ButtonLook;
   onSent?: () => void;
 }
 
-export function ProveAddress({ email, label, onSent }: Props): ReactNode {
+export function ProveAddress({ email, label, look = 'plain', onSent }: Props): ReactNode {
   const user = useCurrentUser();
   const address = email ?? user?.email;
   const run = async (values: Record<string, string>): Promise<void> => {
-    await mailLink(
-      address ?? values.email ?? '',
-      window.location.pathname + window.location.search,
-    );
+    // The fragment may hold the token of another mailed link, which the page still needs.
+    const { pathname, search, hash } = window.location;
+    await mailLink(address ?? values.email ?? '', pathname + search + hash);
     onSent?.();
   };
   return (
     <CommandForm
       label={label ?? t`Confirm my e-mail address`}
-      look="plain"
+      look={look}
       fields={
         address ? [] : [{ name: 'email', label: t`E-mail`, type: 'email', autoComplete: 'email' }]
       }
@@ -48,15 +49,23 @@ const shared_limits = [
   'buyer_limit',
 ];
 
-/** It shows nothing unless a proved address could help with this error. */
+function useIsUnconfirmed(isNeeded = true): boolean {
+  const user = useCurrentUser();
+  const account = useAccount(isNeeded);
+  return isNeeded && (user === null || account?.confirmed === false);
+}
+
+/** Whether a proved address could help with this error. The refused button then gives way to the offer. */
+export function useProofHelps(error: unknown): boolean {
+  const { sendsMail } = useShop();
+  const isLimited = useIsUnconfirmed(sendsMail && hasCode(error, ...shared_limits));
+  return isLimited || (sendsMail && hasCode(error, 'address_unconfirmed'));
+}
+
 export function ProofOffer({ error, ...props }: Props & { error: unknown }): ReactNode {
-  if (!useShop().sendsMail) return null;
-  if (hasCode(error, 'address_unconfirmed')) return <ProveAddress {...props} />;
-  return hasCode(error, ...shared_limits) && <UnlessConfirmed {...props} />;
+  return useProofHelps(error) && <ProveAddress look="primary" {...props} />;
 }
 
 export function UnlessConfirmed(props: Props): ReactNode {
-  const user = useCurrentUser();
-  const account = useAccount();
-  return (user === null || account?.confirmed === false) && <ProveAddress {...props} />;
+  return useIsUnconfirmed() && <ProveAddress look="primary" {...props} />;
 }

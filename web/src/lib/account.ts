@@ -12,14 +12,14 @@ export type Account = Schemas['Account'];
 // Below the session's key, so it is read again when another tab has opened a link.
 export const account_key = [...keys.session, 'account'];
 
-export function useAccount(): Account | undefined {
+export function useAccount(isNeeded = true): Account | undefined {
   const userId = useCurrentUser()?.id;
   return useQuery({
     queryKey: [...account_key, userId],
     // The empty bearer keeps a guest's token out of the request.
     queryFn: async () =>
       (await send<Account>('GET', '/api/users/me', { own: true, fresh: true, bearer: '' })).data,
-    enabled: userId !== undefined,
+    enabled: isNeeded && userId !== undefined,
     gcTime: 0,
   }).data;
 }

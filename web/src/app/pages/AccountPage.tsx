@@ -1,11 +1,13 @@
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
+import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
 import { OtherWaysIn } from '@/features/accounts/Recovery';
 import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
+import { useShop } from '@/lib/shop';
 
 export const SignInPage = () => <AccountPage mode="signin" />;
 export const SignUpPage = () => <AccountPage mode="signup" />;
@@ -14,6 +16,7 @@ function AccountPage({ mode }: { mode: AccountMode }) {
   const { search } = useLocation();
   const to = safeReturn(search.get('to'));
   const user = useCurrentUser();
+  const { sendsMail } = useShop();
   const [first] = useState(user);
   const other = mode === 'signin' ? 'signup' : 'signin';
   const title = mode === 'signin' ? t`Welcome back` : t`Come on in`;
@@ -25,6 +28,12 @@ function AccountPage({ mode }: { mode: AccountMode }) {
       {search.has('closed') && !user && <Notice title={t`Your account is closed.`} />}
       <Panel>
         <AccountForm mode={mode} returnTo={to} />
+        {mode === 'signin' && sendsMail && (
+          <>
+            <p>{t`Bought as a guest, or have no password?`}</p>
+            <ButtonLink to={wayIn('link')}>{t`Sign in with a link`}</ButtonLink>
+          </>
+        )}
       </Panel>
       <p>
         {mode === 'signin' ? t`New here?` : t`Been here before?`}{' '}

@@ -37,6 +37,7 @@ test('coming back to the window looks who it is, and so does a stream that is re
   server.user = { id: 'bela', email: 'bela@example.com' };
   act(() => void window.dispatchEvent(new Event('focus')));
   expect(await screen.findByTitle('Signed in as bela@example.com')).toBeInTheDocument();
+  await screen.findByText(/Nothing was done under the wrong name/);
   await waitFor(() => expect(FakeFeed.opened.at(-1)?.headers.get('Usher-Acts-For')).toBe('bela'));
   server.user = null;
   (await FakeFeed.current()).refuse(401);
@@ -138,4 +139,13 @@ test('signed in with another tab: the sign-in leads back by itself', async () =>
   const channel = anotherTab();
   expect(await screen.findByText('No orders yet')).toBeInTheDocument();
   channel.close();
+});
+
+test('a tab that was signed out is told of a sign-in, with no word of a wrong name', async () => {
+  server.user = null;
+  openPage('/', server, { tickets: { rows: [], next: null } });
+  server.user = { id: 'ada', email: 'ada@example.com' };
+  act(() => void window.dispatchEvent(new Event('focus')));
+  await screen.findByText('You are now signed in as ada@example.com');
+  expect(screen.queryByText(/wrong name/)).toBeNull();
 });

@@ -4,13 +4,14 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { type CommandField, CommandForm } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
-import { Page, PageHead, Panel } from '@/components/Page';
+import { Page, PageHead, Panel, Section } from '@/components/Page';
+import { ProveAddress } from '@/components/ProveAddress';
 import { useAccount } from '@/lib/account';
 import { announce } from '@/lib/announce';
 import { command, send } from '@/lib/api';
 import { Link, navigate, wayIn } from '@/lib/router';
 import type { User } from '@/lib/schema';
-import { becomes, useConfig } from '@/lib/session';
+import { becomes, useConfig, useCurrentUser } from '@/lib/session';
 
 const reset_path = '/api/users/password-reset';
 
@@ -32,14 +33,8 @@ export function useNewPasswordField(): CommandField {
 }
 
 export function OtherWaysIn({ hasAccount }: { hasAccount: boolean }): ReactNode {
-  return (
-    useSendsMail() && (
-      <>
-        <p><Link to={wayIn('link')}>{t`Bought as a guest, or have no password? Get a link by mail`}</Link></p>
-        {hasAccount && <p><Link to="/auth/forgot">{t`Forgot your password?`}</Link></p>}
-      </>
-    )
-  );
+  if (!useSendsMail()) return null;
+  return <p>{hasAccount ? <Link to="/auth/forgot">{t`Forgot your password?`}</Link> : <Link to={wayIn('link')}>{t`Bought as a guest, or have no password? Get a link by mail`}</Link>}</p>;
 }
 
 export function ForgotPage(): ReactNode {
@@ -101,6 +96,7 @@ export function ConfirmPage(): ReactNode {
 
 export function AddressPage(): ReactNode {
   const client = useQueryClient();
+  const isSignedOut = useCurrentUser() === null;
   const hasPassword = !useAccount()?.passwordless;
   const change = async (values: Record<string, string>): Promise<void> => {
     becomes(client, await command<User>('POST', '/api/users/address/complete', { body: { ...values, token: linkToken() }, actsFor: null }));
@@ -109,10 +105,16 @@ export function AddressPage(): ReactNode {
   };
   return (
     <Page title={t`Confirm your address`} narrow>
-      <PageHead title={t`Confirm your address`} />
+      <PageHead title={t`Confirm your address`} lead={isSignedOut && t`Enter your password. If your account has none, first sign in with a link below.`} />
       <Panel>
         <CommandForm label={t`Change address`} fields={hasPassword ? [{ name: 'password', label: t`Your password`, type: 'password', autoComplete: 'current-password' }] : []} run={change} />
       </Panel>
+      {isSignedOut && (
+        <Section title={t`No password?`}>
+          <p>{t`Enter your old address. We mail it a link that signs you in and brings you back to this page.`}</p>
+          <ProveAddress label={t`Mail me a link`} />
+        </Section>
+      )}
     </Page>
   );
 }

@@ -26,6 +26,12 @@ export function Settings(): ReactNode {
     becomes(client, null);
     announce(t`Your account is closed.`);
   };
+  const closing = {
+    question: t`Close your account?`,
+    consequence: t`You can then no longer open your tickets here. This cannot be undone.`,
+    yes: t`Yes, close it`,
+    no: t`Keep my account`,
+  };
   return (
     <Page title={t`Your account`} narrow>
       <PageHead title={t`Your account`} lead={<bdi>{user?.email}</bdi>} />
@@ -62,7 +68,7 @@ export function Settings(): ReactNode {
       </Section>
       <Section title={t`Close the account`}>
         <p>{t`This cannot be undone. Your address and password are deleted, while records of your orders and sales remain. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first. You get no more mail, not even if a show is moved or cancelled, or a resale of yours is undone.`}</p>
-        <CommandForm label={t`Close account for good`} look="danger" fields={password(t`Password, to confirm`)} run={close} />
+        <CommandForm label={t`Close account for good`} look="danger" fields={password(t`Password, to confirm`)} confirm={closing} run={close} />
       </Section>
     </Page>
   );

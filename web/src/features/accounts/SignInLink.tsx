@@ -81,7 +81,7 @@ function Opened({ token, onInvalid }: { token: string; onInvalid: () => void }):
       lookWhoItIs(client); // the same user now has a proved address
       navigate(
         takeReturnFromLink() ??
-          (orderIds.length === 1 ? `/orders/${orderIds.join()}` : '/my-tickets'),
+          (orderIds.length === 1 ? `/orders/${orderIds.join()}` : '/my-tickets?linked'),
         { replace: true },
       );
       announce(t`Signed in as ${{ email }}`);
