@@ -104,6 +104,32 @@ test('a guest over the network’s allowance proves an address, and keeps the tu
   await press(tab, /^Reserve 5 tickets/);
   await press(tab, /^Pay \$/);
   await expect.poll(() => codesOn(tab)).toBe(5);
+  const sale = await tab.request.get(`${tab.url().replace('/orders/', '/api/orders/')}/payment`);
+  expect(await sale.json()).toMatchObject({ contact: { name: 'A. Parent' } });
+});
+
+test('an account without a password changes its address in a browser that is not signed in', async () => {
+  const home = await house.visitor(phone);
+  await home.goto('/auth/signin');
+  await home.page.getByRole('link', { name: 'Sign in with a link' }).waitFor();
+  await inspect(home.page, 'sign-in-with-a-link');
+  await home.page.getByRole('link', { name: 'Sign in with a link' }).click();
+  await home.page.getByLabel('E-mail').fill(home.email);
+  await press(home.page, 'Mail me a link');
+  const page = await openLink(home, /^Your sign-in link/);
+  const away = await house.visitor(phone);
+  await page.goto(`${house.url}/account`);
+  await page.getByLabel('New e-mail address').fill(away.email);
+  await press(page, 'Change address');
+
+  const { text } = await inbox.take(away.email, /address/);
+  await away.goto(/https:\/\/tickets\.example(\S+)/.exec(text)?.[1] ?? '');
+  await away.page.getByLabel('E-mail').fill(home.email);
+  await inspect(away.page, 'change-address');
+  await press(away.page, 'Mail me a link');
+  const tab = await openLink(away, /^Your sign-in link/, home.email);
+  await press(tab, 'Change address');
+  await tab.getByTitle(`Signed in as ${away.email}`).waitFor();
 });
 
 test('an owner sets up a second factor, needs it to invite somebody, and reads that in the log', async () => {

@@ -11,6 +11,7 @@ import { useCode } from '@/features/shows/code/useCode';
 import { isPresale, offersOf } from '@/features/shows/offers';
 import { Resales, useResales } from '@/features/shows/Resales';
 import { ShowFrame } from '@/features/shows/ShowFrame';
+import { shareCart } from '@/features/shows/useCart';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
 import { Link } from '@/lib/router';
@@ -65,7 +66,7 @@ function Sale({ show: withoutCode }: { show: Show }) {
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
       {show.soldOut && <Resales offers={resales} />}
       {isSelling && <CodeEntry code={code} />}
-      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} needsAccount={show.needsAccount} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
+      {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} isOnSale={status === 'on_sale'} needsAccount={show.needsAccount} onLinkSent={() => shareCart(show.id)} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
       {!show.soldOut && <Resales offers={resales} />}
     </>
   );

@@ -1,7 +1,7 @@
 // A quantity and chosen seats never add up to more tickets than the buyer has asked for.
 import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
-import { venueFor } from '@/testing/office';
+import { bodiesOf, seatId, venueFor } from '@/testing/office';
 import { answer } from '@/testing/shows';
 
 const categories = [
@@ -13,20 +13,24 @@ const categories = [
 async function openPage(place: 'shop' | 'box office', limitPerBuyer: number | null = null) {
   const { server, show, open } = venueFor('box_office');
   Object.assign(show, { categories, limitPerBuyer });
-  answer(server, `GET /api/shows/${show.id}/availability`, {
-    cursor: '1',
-    version: 1,
-    status: 'on_sale',
-    available: 13,
-    categories: [4, 4, 9],
-    free: btoa('\x0f'),
-  });
+  const setFree = (bits: string): void =>
+    answer(server, `GET /api/shows/${show.id}/availability`, {
+      cursor: '1',
+      version: 1,
+      status: 'on_sale',
+      available: 13,
+      categories: [4, 4, 9],
+      free: btoa(bits),
+    });
+  setFree('\x0f');
   answer(server, `GET /api/shows/${show.id}/seat-marks`, { held: [], taken: [], seatKinds: [] });
   const { user } = open(place === 'shop' ? `/shows/${show.id}` : `/box-office?show=${show.id}`);
   await user.click(await screen.findByText('Choose from a list of seats'));
   const seat = (number: number) =>
     screen.getByRole('checkbox', { name: new RegExp(`seat ${number}:`, 'i') });
   return {
+    server,
+    setFree,
     seat,
     choose: async (...numbers: number[]) => {
       for (const number of numbers) await user.click(seat(number));
@@ -63,6 +67,28 @@ describe.each(['shop', 'box office'] as const)('in the %s', (place) => {
     await step('One more: Stalls', 'One fewer: Stalls', 'One fewer: Stalls');
     expect(total()).toBe('1 ticket for $20.00');
     expect(seat(1)).toBeChecked();
+  });
+
+  test('a seat that somebody else takes is left out, but a retry keeps the seats that it asked for', async () => {
+    const { server, setFree, step, choose, total } = await openPage(place);
+    const route = place === 'shop' ? 'POST /api/orders' : 'POST /api/box-office/sales';
+    const submit = `${place === 'shop' ? 'Reserve' : 'Sell'} 1 ticket for $20.00`;
+    await choose(1, 2);
+    setFree('\x0e');
+    await screen.findByText('No longer available');
+    expect(total()).toBe('1 ticket for $20.00');
+
+    const busy = { status: 503, headers: { 'Retry-After': '30' } };
+    server.routes.set(route, () => busy);
+    await step(submit);
+    await screen.findByText(/did not answer/);
+    setFree('\x0c');
+    await expect
+      .poll(() => screen.getAllByText('No longer available'), { timeout: 10_000 })
+      .toHaveLength(2);
+    await step(submit);
+    const body = { items: [{ category: 'Stalls', ticketIds: [seatId(1)] }] };
+    await expect.poll(() => bodiesOf(server, route)).toMatchObject([body, body]);
   });
 });
 

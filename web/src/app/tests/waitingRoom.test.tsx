@@ -42,3 +42,12 @@ test('a visitor in line keeps no event stream, and polls the map at the pace of 
   act(() => navigate('/'));
   await expect.poll(streams).toBe(1);
 });
+
+test.each([
+  ['scheduled', /has the same chance/],
+  ['on_sale', /^The sale is open/],
+] as const)('the waiting room of a show that is %s says how visitors are let in', async (status, text) => {
+  const server = new FakeServer();
+  openPage(`/shows/${addShow(server, { waitingRoom: 10, status }).id}`, server);
+  expect(await screen.findByText(text)).toBeInTheDocument();
+});

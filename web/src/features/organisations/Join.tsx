@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
-import { ProofOffer } from '@/components/ProveAddress';
+import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { announce } from '@/lib/announce';
 import { command, hasStatus, send } from '@/lib/api';
 import { isolated } from '@/lib/format';
@@ -41,6 +41,7 @@ export function Join(): ReactNode {
     gcTime: 0,
   });
   const accept = useMutation({ mutationFn: () => command<Organisation>('POST', '/api/invitations/accept', { body: { token } }) });
+  const needsProof = useProofHelps(accept.error);
   const onSuccess = (joined: Organisation): void => {
     removeStored('local', storage_name);
     enter(joined);
@@ -58,7 +59,7 @@ export function Join(): ReactNode {
       <ErrorNotice error={accept.error} />
       <ProofOffer error={accept.error} />
       {user ? (
-        <Button look="primary" busy={accept.isPending} onClick={() => accept.mutate(undefined, { onSuccess })}>
+        <Button look={needsProof ? 'plain' : 'primary'} busy={accept.isPending} onClick={() => accept.mutate(undefined, { onSuccess })}>
           {t`Accept the invitation`}
         </Button>
       ) : (

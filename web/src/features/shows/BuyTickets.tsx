@@ -5,7 +5,7 @@ import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
-import { ProofOffer } from '@/components/ProveAddress';
+import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { Select } from '@/components/Select';
 import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
@@ -25,6 +25,7 @@ import { queuedVisitor } from '@/lib/visitor';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { exchangeFor, withCount } from './bestAvailable';
+import { putGuestName } from './guestName';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
@@ -34,6 +35,7 @@ import { fullPriceOf, includedText, priceToPay } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
 import { type Cart, forgetCart, shareCart, useCart } from './useCart';
+import { useRequestedSeats } from './useRequestedSeats';
 
 const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
 
@@ -50,6 +52,13 @@ interface Shop {
   priced: (offer: Offer) => string;
 }
 
+interface Attempt {
+  cart: Cart;
+  code: string | undefined;
+  order: object;
+}
+
+const isLost = (bits: Uint8Array | undefined, index: number): boolean => bits !== undefined && !isSet(bits, index);
 const countOf = (cart: Cart, { number }: Offer): number => (cart.quantities[number] ?? 0) + cart.seats.filter(({ category }) => category === number).length;
 const sumOf = (offers: Offer[], amountOf: (offer: Offer) => number): number => offers.reduce((sum, offer) => sum + amountOf(offer), 0);
 const codeLimitText = (count: number): string => t`The code is for at most ${plural(count, { one: '# ticket', other: '# tickets' })}.`;
@@ -64,9 +73,13 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
   // The cart may hold categories of a code that was removed. Only what is offered counts.
   const [cart, change] = useCart(show.id);
   const seats = useMemo(() => cart.seats.filter(({ category }) => offers.some(({ number }) => number === category)), [cart.seats, offers]);
-  const count = sumOf(offers, (offer) => countOf(cart, offer));
-  const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(cart, offer));
-  const total = money(sumOf(offers, (offer) => priceToPay(offer) * countOf(cart, offer)), currency);
+  // A seat that somebody else has taken stays in the list, but is neither counted nor ordered.
+  const requested = useRequestedSeats(`show:${show.id}`, hall);
+  const wanted = { ...cart, seats: cart.seats.filter(({ index }) => requested.has(index) || !isLost(live?.bits, index)) };
+  const count = sumOf(offers, (offer) => countOf(wanted, offer));
+  const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(wanted, offer));
+  const amount = sumOf(offers, (offer) => priceToPay(offer) * countOf(wanted, offer));
+  const total = amount === 0 ? t`Free` : money(amount, currency);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
   const mostWithCode = show.code?.maxTickets ?? Infinity;
   const roomFor = (offer: Offer) => Math.min(most - count, takesCode(offer) ? mostWithCode - withCode : Infinity);
@@ -76,13 +89,14 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
   const included = offers.some((offer) => priceToPay(offer) > 0) && includedText(show, currency);
   const fullText = count >= most ? t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.` : withCode >= mostWithCode ? codeLimitText(mostWithCode) : null;
   const isOverCode = withCode > mostWithCode;
-  const label = count > 0 && !isOverCode ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}` : null;
+  const reserving = amount === 0 ? t`Reserve ${plural(count, { one: '# free ticket', other: '# free tickets' })}` : t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}`;
+  const label = count > 0 && !isOverCode ? reserving : null;
   return (
     <div className={css.buying} data-seated={show.seats > 0}>
       <Panel>
         <h2>{t`Tickets`}</h2>
         <ul className={css.stack}>
-          {offers.map((offer) => hasPlaces(offer) && <Quantity key={offer.name} {...shop} offer={offer} />)}
+          {offers.map((offer) => hasPlaces(offer) && <Quantity key={offer.name} {...shop} cart={wanted} offer={offer} />)}
         </ul>
         {included && <p className={css.small}>{included}</p>}
         {seated > 1 && (
@@ -113,7 +127,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
         {isOverCode && <Notice tone="bad">{codeLimitText(mostWithCode)}</Notice>}
         {isWaiting && <p>{t`You can order when it is your turn. Nothing is reserved until then.`}</p>}
         {/* The server refuses a code that applies to none of the tickets. */}
-        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
+        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} items={itemsOf(offers, wanted, hall)} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
       </div>
     </div>
   );
@@ -146,8 +160,7 @@ function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer
 }
 
 function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop & { hall: Hall }) {
-  const isLost = (index: number) => bits !== undefined && !isSet(bits, index);
-  useAnnounced(seats.some(({ index }) => isLost(index)) ? t`A seat that you chose is no longer available.` : null);
+  useAnnounced(seats.some(({ index }) => isLost(bits, index)) ? t`A seat that you chose is no longer available.` : null);
   return (
     <ul className={css.stack}>
       {seats.map((chosen) => {
@@ -160,7 +173,7 @@ function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop &
             <div>
               <strong>{name}</strong>
               {prices.length > 1 ? <Select hideLabel label={t`Price of ${{ seat: name }}`} value={chosen.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
-              {isLost(chosen.index) && <p className={css.lost}>{t`No longer available`}</p>}
+              {isLost(bits, chosen.index) && <p className={css.lost}>{t`No longer available`}</p>}
             </div>
             <Button look="quiet" aria-label={t`Remove ${{ seat: name }}`} onClick={() => change({ seats: cart.seats.filter((each) => each !== chosen) })}>
               {t`Remove`}
@@ -225,36 +238,42 @@ function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): object[] 
   });
 }
 
-function Checkout({ show, offers, cart, seats, hall, label, code }: Shop & { hall: Hall | undefined; label: string | null; code: string | undefined }) {
+function Checkout({ show, cart, seats, items, hall, label, code }: Shop & { items: object[]; hall: Hall | undefined; label: string | null; code: string | undefined }) {
   const user = useCurrentUser();
   const client = useQueryClient();
   const { guestCheckout, versions } = useShop();
   const [isAsking, setAsking] = useState(false);
-  const bodyOf = (sent: { cart: Cart; code: string | undefined }): object => ({ showId: show.id, items: itemsOf(offers, sent.cart, hall), code: sent.code, termsVersion: versions.terms });
+  const order = { showId: show.id, items, code, termsVersion: versions.terms };
   const reserve = useMutation({
-    mutationFn: (sent: { cart: Cart; code: string | undefined }) => once<Order>(`show:${show.id}`, '/api/orders', bodyOf(sent), { visitor: queuedVisitor(show.id) }),
+    mutationFn: async (sent: Attempt): Promise<Order> => {
+      const placed = await once<Order>(`show:${show.id}`, '/api/orders', sent.order, { visitor: queuedVisitor(show.id) });
+      await putGuestName(placed.id, user?.email);
+      return placed;
+    },
     onSuccess: () => {
       forgetCart(show.id);
       void client.invalidateQueries({ queryKey: keys.myOrders });
     },
   });
+  const error = reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error;
+  const needsProof = useProofHelps(error);
   const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
   const isReady = label !== null && (seats.length === 0 || hall !== undefined);
   const isGuest = user === null && guestCheckout && !show.needsAccount;
-  const start = (): void => (isGuest ? setAsking(true) : reserve.mutate({ cart, code }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) }));
+  const start = (): void => (isGuest ? setAsking(true) : reserve.mutate({ cart, code, order }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) }));
   const lastOrder = isGuest && readStored<string>('local', `usher:ordered:${show.id}`);
   return (
     <>
-      <ErrorNotice error={reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
-      <ProofOffer error={reserve.error} onSent={() => shareCart(show.id)} />
-      {show.needsAccount && !reserve.error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
+      <ErrorNotice error={error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
+      <ProofOffer error={error} onSent={() => shareCart(show.id)} />
+      {show.needsAccount && !error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
       {isGuest && isAsking && isReady ? (
         <Suspense fallback={null}>
-          <GuestForm showId={show.id} label={label} order={bodyOf({ cart, code })} />
+          <GuestForm showId={show.id} label={label} order={order} />
         </Suspense>
       ) : (
         (user !== null || isGuest) && (
-          <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={start}>
+          <Button look={needsProof ? 'plain' : 'primary'} disabled={!isReady} busy={reserve.isPending} onClick={start}>
             {label && isGuest ? t`Continue as a guest` : (label ?? t`Choose your tickets`)}
           </Button>
         )

@@ -3,27 +3,31 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Panel } from '@/components/Page';
-import { ProofOffer } from '@/components/ProveAddress';
+import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { keepGuestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
 import { navigate } from '@/lib/router';
 import { useShop } from '@/lib/shop';
 import { writeStored } from '@/lib/storage';
 import { asVisitor } from '@/lib/visitor';
+import { forgetGuestName, keepGuestName } from './guestName';
 import { forgetCart, shareCart } from './useCart';
 
 export function GuestForm({ showId, label, order }: { showId: string; label: string; order: object }): ReactNode {
   const { sendsMail } = useShop();
   const [refused, setRefused] = useState<{ error: unknown; email: string }>();
+  const needsProof = useProofHelps(refused?.error);
   async function run({ name = '', email = '' }: Record<string, string>): Promise<void> {
     const body = { ...order, name, email: email.trim() };
     const { orderId, token } = await asVisitor((bearer) => once<{ orderId: string; token: string }>(`show:${showId}`, '/api/guests/orders', body, { bearer })).catch((error: unknown) => {
       setRefused({ error, email: body.email });
+      keepGuestName({ name, email: body.email });
       throw error;
     });
     keepGuestToken(orderId, token);
     writeStored('local', `usher:ordered:${showId}`, orderId);
     forgetCart(showId);
+    forgetGuestName();
     navigate(`/orders/${orderId}`);
   }
   const fields = [
@@ -32,7 +36,7 @@ export function GuestForm({ showId, label, order }: { showId: string; label: str
   ];
   return (
     <Panel>
-      <CommandForm label={label} fields={fields} run={run} />
+      <CommandForm label={label} look={needsProof ? 'plain' : 'primary'} fields={fields} run={run} />
       {refused && <ProofOffer key={refused.email} {...refused} onSent={() => shareCart(showId)} />}
     </Panel>
   );

@@ -7,7 +7,7 @@ import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
-import { ProofOffer } from '@/components/ProveAddress';
+import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { command, send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { formatDateTime } from '@/lib/format';
@@ -43,6 +43,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
   const category = categories.includes(chosen) ? chosen : categories[0];
   const onSettled = (): Promise<void> => client.invalidateQueries({ queryKey });
   const join = useMutation({ mutationFn: () => command('POST', path, { body: { category, quantity: Number(quantity) }, visitor: queuedVisitor(showId) }), onSettled });
+  const needsProof = useProofHelps(join.error);
   const leave = useMutation({ mutationFn: () => command('DELETE', path, {}), onSettled });
 
   if (place?.orderId && place.expiresAt) {
@@ -86,7 +87,7 @@ export function WaitingList({ showId, categories }: { showId: string; categories
             </label>
             <Field label={t`Tickets wanted`} type="number" required min={1} max={tickets_max} value={quantity} onChange={(event) => setQuantity(event.target.value)} />
             <ErrorNotice outcome error={join.error} />
-            <Button type="submit" look="primary" busy={join.isPending}>{t`Join the waiting list`}</Button>
+            <Button type="submit" look={needsProof ? 'plain' : 'primary'} busy={join.isPending}>{t`Join the waiting list`}</Button>
           </>
         ) : (
           <ButtonLink to={wayIn()}>{t`Sign in to join the waiting list`}</ButtonLink>

@@ -27,7 +27,16 @@ const openingText = (ms: number): string =>
     ? t`The sale opens in less than a minute. Everyone here by then is put in random order.`
     : t`The sale opens in about ${{ duration: roughly(ms) }}. Everyone here by then is put in random order.`;
 
-export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { showId: string; needsAccount?: boolean; meanwhile?: ReactNode; children?: ReactNode }): ReactNode {
+interface Props {
+  showId: string;
+  isOnSale: boolean;
+  needsAccount?: boolean;
+  onLinkSent: () => void; // the link that proves an address opens another tab
+  meanwhile?: ReactNode;
+  children?: ReactNode;
+}
+
+export function WaitingRoom({ showId, isOnSale, needsAccount, onLinkSent, meanwhile, children }: Props): ReactNode {
   const user = useCurrentUser();
   const client = useQueryClient();
   const { guestCheckout, sendsMail } = useShop();
@@ -75,7 +84,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     );
     return waiting(
       <Notice title={t`This show has a waiting room`} actions={ways}>
-        {t`Everyone who joins before the sale opens has the same chance.`}
+        {isOnSale ? t`The sale is open. Visitors are let in one after another.` : t`Everyone who joins before the sale opens has the same chance.`}
       </Notice>
     );
   }
@@ -84,7 +93,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
     return waiting(
       <>
         <ErrorNotice error={error} />
-        <ProofOffer error={error} />
+        <ProofOffer error={error} onSent={onLinkSent} />
       </>
     );
   }
@@ -109,7 +118,7 @@ export function WaitingRoom({ showId, needsAccount, meanwhile, children }: { sho
           <Notice tone="wait" title={t`Others from your network or your address are ahead of you`} actions={action}>
             {t`Keep this page open. You join the line as soon as one of them is done. Each confirmed e-mail address gets a place of its own.`}
           </Notice>
-          {sendsMail && <UnlessConfirmed />}
+          {sendsMail && <UnlessConfirmed onSent={onLinkSent} />}
         </>
       ) : isOutside ? (
         <Notice title={t`You are no longer in line`} actions={action} />

@@ -13,6 +13,7 @@ import { exchangeFor, withCount } from '@/features/shows/bestAvailable';
 import { type Hall, type Seat, ticketIdOf } from '@/features/shows/map/hall';
 import { nameWithKind } from '@/features/shows/map/kinds';
 import { Stepper } from '@/features/shows/Stepper';
+import { useRequestedSeats } from '@/features/shows/useRequestedSeats';
 import { announce } from '@/lib/announce';
 import { money } from '@/lib/format';
 import type { Sale } from '@/lib/schema';
@@ -54,7 +55,10 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
   const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? ''));
   const priceOf = ({ name, totalPrice, price }: ShowCategory): number => code.applied?.categories.find((each) => each.name === name)?.codePrice ?? totalPrice ?? price;
   const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceOf(category), currency)}` : '');
-  const basket = basketOf(show, cart, seats.hall, priceOf);
+  // A seat that somebody else has taken stays in the list, but is neither counted nor sold.
+  const requested = useRequestedSeats(`counter:${show.id}`, seats.hall);
+  const wanted = cart.places.filter(({ seat }) => requested.has(seat.index) || seats.stateOf(seat) !== 'taken');
+  const basket = basketOf(show, { ...cart, places: wanted }, seats.hall, priceOf);
   const room = order_tickets_max - basket.count;
   const add = (seat: Seat): void => {
     const own = named(seats.hall?.categories[seat.category]);
@@ -71,9 +75,9 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
     // The live counts leave out hidden categories, which are listed last.
     const left = seats.live?.categories[position] ?? category.available ?? 0;
     const accessible = seats.live?.accessible?.[position] ?? category.accessible ?? 0;
-    const count = (cart.quantities.get(category.name) ?? 0) + cart.places.filter((place) => place.category === category.name).length;
-    const setCount = (wanted: number): void => {
-      const { quantity, seats: places } = withCount(cart.places, category.name, wanted);
+    const count = (cart.quantities.get(category.name) ?? 0) + wanted.filter((place) => place.category === category.name).length;
+    const setCount = (total: number): void => {
+      const { quantity, seats: places } = withCount(wanted, category.name, total);
       setCart({ ...cart, places, quantities: new Map(cart.quantities).set(category.name, quantity) });
     };
     const notes = [category.hidden && t`Hidden from buyers`, left === 0 ? t`Sold out` : plural({ count: left }, { one: '# left', other: '# left' })];
