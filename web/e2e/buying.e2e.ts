@@ -58,7 +58,7 @@ test('decline: the reason is told, another card works', async () => {
   await ada.goto(`/orders/${order.id}`);
   await ada.page.getByRole('radio', { name: /Empty/ }).check();
   await ada.page.getByRole('button', { name: 'Pay $15.00' }).click();
-  await ada.page.getByText('The card was declined').waitFor();
+  await ada.page.getByText('The payment did not go through').waitFor();
   await ada.page.getByRole('radio', { name: /Mastercard/ }).check();
   await ada.page.getByRole('button', { name: 'Pay $15.00' }).click();
   await ada.page.getByText('It is yours').waitFor();
@@ -75,8 +75,8 @@ test('after paying, a decline or letting go the keyboard is where it happened, a
   await page.getByRole('radio', { name: /Empty/ }).check();
   await page.getByRole('button', { name: 'Pay $15.00' }).focus();
   await page.keyboard.press('Enter');
-  await page.getByText('The card was declined').waitFor();
-  await expect.poll(() => focused(page)).toContain('The card was declined');
+  await page.getByText('The payment did not go through').waitFor();
+  await expect.poll(() => focused(page)).toContain('The payment did not go through');
   await page.getByRole('radio', { name: /Visa/ }).check();
   await page.getByRole('button', { name: 'Pay $15.00' }).focus();
   await page.keyboard.press('Enter');
@@ -87,7 +87,7 @@ test('after paying, a decline or letting go the keyboard is where it happened, a
   const other = await client.order((await forSale('Where Am I', 15)).id);
   await ada.goto(`/orders/${other.id}`);
   await page.getByRole('button', { name: 'Let it go' }).click();
-  await expect.poll(async () => (await spoken(page)).join()).toContain('someone else may buy it');
+  await expect.poll(async () => (await spoken(page)).join()).toContain('This ends your reservation at once');
   await page.getByRole('button', { name: 'Yes, let it go' }).click();
   await expect.poll(() => focused(page)).toContain('You let it go');
   await expect.poll(async () => (await spoken(page)).join()).toContain('The order has been cancelled');

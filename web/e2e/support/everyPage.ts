@@ -184,7 +184,7 @@ export async function everyPage(house: House): Promise<Tour> {
     { name: 'orders', who: 'ada', path: '/orders', shows: 'Hamlet on Ice' },
     { name: 'orders-empty', who: 'newcomer', path: '/orders', shows: 'No orders yet' },
     { name: 'order-open', who: 'ada', path: `/orders/${open.id}`, shows: 'What happened' },
-    { name: 'order-declined', who: 'ada', path: `/orders/${declined.id}`, shows: 'The card was declined' },
+    { name: 'order-declined', who: 'ada', path: `/orders/${declined.id}`, shows: 'The payment did not go through' },
     { name: 'order-charging', who: 'ada', path: '', again: charge, shows: 'Payment started' },
     { name: 'order-paid', who: 'ada', path: `/orders/${paid.id}`, shows: 'It is yours' },
     { name: 'order-challenged', who: 'ada', path: `/orders/${challenged.id}`, shows: 'Sandbox bank' },

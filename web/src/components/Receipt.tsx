@@ -1,4 +1,4 @@
-// A printed list of what happened to a ticket or an order, by version.
+// A printed list of what happened to a ticket or an order, in order.
 import type { ReactNode } from 'react';
 import { formatDateTime } from '@/lib/format';
 import css from './Receipt.module.css';
@@ -21,7 +21,6 @@ export function Receipt(props: { title: string; lead?: string; lines: ReceiptLin
         <ol className={css.lines}>
           {props.lines.map((line) => (
             <li key={line.version} data-event={line.event}>
-              <span className={css.version}>{`v${line.version}`}</span>
               <span className={css.what} dir="auto">{line.text}</span>
               <time className={css.when} dateTime={line.at}>
                 {formatDateTime(new Date(line.at))}

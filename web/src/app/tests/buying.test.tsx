@@ -70,7 +70,7 @@ test('when a ticket may come free is told by this computer’s clock, also when 
   expect(await screen.findByText(/back on sale by \d+:\d\d [AP]M \(in 15 minutes\)/)).toBeInTheDocument();
 });
 
-test('the paper trail tells what happened, by version', async () => {
+test('the paper trail tells what happened, in order', async () => {
   const ticket = server.addTicket({ price: 20 });
   server.change(ticket, { price: 15 }, 'edited');
   server.change(ticket, { orderId: 'theirs' }, 'reserved');
@@ -78,7 +78,7 @@ test('the paper trail tells what happened, by version', async () => {
   openPage(`/tickets/${ticket.id}`, server);
   const trail = await screen.findByRole('region', { name: 'Paper trail' });
   await waitFor(() =>
-    expect(within(trail).getAllByRole('listitem').map((item) => item.children[1]?.textContent)).toEqual([
+    expect(within(trail).getAllByRole('listitem').map((item) => item.children[0]?.textContent)).toEqual([
       'Listed for $20.00',
       'Price $20.00 → $15.00',
       'Reserved for a buyer',
@@ -237,7 +237,7 @@ test('a page that the browser translates can be bought from', async () => {
   translate(document.body);
   await user.click(screen.getByRole('radio', { name: /Refused/ }));
   await user.click(screen.getByRole('button', { name: '¡Pay $20.00!' }));
-  await screen.findByText('The card was declined');
+  await screen.findByText('The payment did not go through');
   translate(document.body);
   await user.click(screen.getByRole('radio', { name: /Visa/ }));
   await user.click(screen.getByRole('button', { name: /Pay \$20.00/ }));

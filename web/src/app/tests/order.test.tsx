@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import { FakeServer } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
@@ -67,6 +67,7 @@ test('a decline that came while the page was away is told all the same', async (
   server.settle(order, 'created', 'payment_declined', 'Your card has expired.');
   openPage(`/orders/${order.id}`, server);
   expect(await screen.findByText(/The bank says: Your card has expired\./)).toBeInTheDocument();
+  expect(screen.getAllByText(/Your card has expired/)).toHaveLength(1);
 });
 
 test.each([
@@ -89,7 +90,7 @@ test('a decline with a code of its own is a decline', async () => {
   const { user } = openPage(`/orders/${order.id}`, server);
   server.failNext('POST /api/payments', { status: 402, body: { errors: [{ message: 'Your card has expired.', code: 'expired_card' }] } });
   await user.click(await screen.findByRole('button', { name: 'Pay $20.00' }));
-  expect(await screen.findByText('The card was declined')).toBeInTheDocument();
+  expect(await screen.findByText('The payment did not go through')).toBeInTheDocument();
   expect(screen.getByText(/The bank says: Your card has expired\./)).toBeInTheDocument();
 });
 
@@ -179,4 +180,31 @@ test('a payment that is under way when the time runs out is not told as a ticket
   await user.tab(); // a moment later
   expect(screen.getByText('Your card is being charged')).toBeInTheDocument();
   expect(screen.queryByText('Time is up')).not.toBeInTheDocument();
+});
+
+test('a free order says nothing of paying, and its history has no versions', async () => {
+  const order = server.addOrder(server.addTicket({ price: 0 }));
+  server.settle(order, 'awaiting:payment', 'payment_started');
+  server.settle(order, 'complete', 'paid');
+  const { unmount } = openPage(`/orders/${order.id}`, server);
+  const history = within(await screen.findByRole('region', { name: 'What happened' }));
+  expect(history.getAllByRole('listitem').map((item) => item.firstChild?.textContent)).toEqual(['Reserved for you', 'Confirmed']);
+  expect(screen.getByRole('main')).not.toHaveTextContent(/Paid|Payment/);
+  unmount();
+
+  openPage('/orders', server);
+  await screen.findByText('Confirmed');
+  expect(screen.queryByText('Paid')).toBeNull();
+});
+
+test.each([
+  [20, 'valid', 'Partly refunded'],
+  [20, 'relisted', 'Refunded'],
+  [0, 'valid', 'Partly returned'],
+] as const)('one of two tickets for %i is refunded and the other is %s: “%s”', async (price, other, text) => {
+  const ticket = server.addTicket({ price });
+  const tickets = (['relisted', other] as const).map((status) => ({ id: ticket.id, section: null, row: null, seat: null, price, status }));
+  server.addOrder(ticket, { status: 'complete', refundStatus: 'succeeded', ticketStatus: 'relisted', tickets, total: 2 * price });
+  openPage('/orders', server);
+  expect(await screen.findByText(text)).toBeInTheDocument();
 });

@@ -39,7 +39,7 @@ test('after a decline the focus is on why, and the next try starts there', async
   const { user } = openPage(`/orders/${order.id}`, server);
   await user.click(await screen.findByRole('radio', { name: /Refused/ }));
   await user.click(screen.getByRole('button', { name: 'Pay $20.00' }));
-  const notice = (await screen.findByText('The card was declined')).parentElement;
+  const notice = (await screen.findByText('The payment did not go through')).parentElement;
   await waitFor(() => expect(notice).toHaveFocus());
   expect(notice).toHaveAttribute('role', 'alert');
   await user.tab();

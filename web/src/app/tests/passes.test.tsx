@@ -45,7 +45,7 @@ test('a free ticket is given back alone, and once although the response is lost'
 test('the order says that its ticket was given back', async () => {
   const ticket = server.addTicket({ price: 0 });
   const tickets = [{ id: ticket.id, section: null, row: null, seat: null, price: 0, status: 'relisted' as const }];
-  const order = server.addOrder(ticket, { status: 'complete', showId: newId(), tickets, total: 0, refundStatus: 'succeeded' });
+  const order = server.addOrder(ticket, { status: 'complete', showId: newId(), tickets, total: 0, refundStatus: 'succeeded', ticketStatus: 'relisted' });
   server.settle(order, 'complete', 'refund_changed');
   const refund = { id: newId(), status: 'succeeded', amount: 0, source: 'holder', createdAt: '2026-06-01T12:00:00.000Z' };
   answer(server, `GET /api/orders/${order.id}/payment`, { ...saleOf(order), refunds: [refund] });

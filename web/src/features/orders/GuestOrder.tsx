@@ -16,6 +16,7 @@ import { useShop } from '@/lib/shop';
 import { readStored, writeStored } from '@/lib/storage';
 import { orderQuery } from './api';
 import { useSale } from './useSale';
+import css from './OrderView.module.css';
 
 const wish_name = 'usher:claim';
 const GuestDetails = lazy(async () => ({ default: (await patiently(() => import('./GuestDetails'))).GuestDetails }));
@@ -45,11 +46,19 @@ export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: str
     void client.resetQueries({ queryKey: keys.orders });
   }, [hasAccount, isRevoked, isLinked, kept, user, id, client, setGuest]);
 
+  if (hasAccount && hasStatus(error, 401)) {
+    return (
+      <>
+        <PageHead title={t`This order is now in an account`} lead={t`Sign in to see it. If you have confirmed your address with a mailed link, the order is in the account of that address.`} />
+        {sendsMail && <ButtonLink look="primary" to={wayIn('link')}>{t`Sign in with a link`}</ButtonLink>}
+        <ButtonLink to={wayIn()}>{t`Sign in with a password`}</ButtonLink>
+      </>
+    );
+  }
   if (hasStatus(error, 401)) {
     return (
       <>
-        <PageHead title={t`This link no longer works`} lead={hasAccount ? error.message : t`Open the link in your newest mail about this order, or contact the shop.`} />
-        {hasAccount && <ButtonLink to={wayIn()}>{t`Sign in`}</ButtonLink>}
+        <PageHead title={t`This link no longer works`} lead={t`Open the link in your newest mail about this order, or contact the shop.`} />
         {sendsMail && <ButtonLink to="/auth/link">{t`Find my tickets`}</ButtonLink>}
       </>
     );
@@ -76,7 +85,10 @@ function Contact({ order, children }: { order: Order; children: ReactNode }): Re
   return (
     <div>
       <p>{!sale ? '\u00a0' : email && sendsMail ? t`Mail about this order goes to ${email}.` : t`You get no mail about this order, so keep its link.`}</p>
-      <Button look="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>{t`Your link and your details`}</Button> {children}
+      <div className={css.links}>
+        <Button look="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>{t`Your link and your details`}</Button>
+        {children}
+      </div>
       <Suspense fallback={null}>{isOpen && <GuestDetails id={order.id} />}</Suspense>
     </div>
   );

@@ -7,10 +7,11 @@ import { TicketPaper } from '@/components/TicketPaper';
 import { useMore } from '@/components/useMore';
 import { useRemaining } from '@/lib/clock';
 import { clockText } from '@/lib/format';
+import { useLocation } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { occasionText } from '@/lib/occasion';
 import { myOrdersQuery } from './api';
-import { hasNoTicketLeft, lossOf, totalOf } from './summary';
+import { hasNoTicketLeft, isFree, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
 import { disputeStates, refundStates } from '@/lib/saleStates';
 
@@ -21,8 +22,22 @@ const orderStates = () => ({
   cancelled: t`Cancelled`,
 });
 
+function stateOf(order: Order): string {
+  if (hasNoTicketLeft(order)) return lossOf(order).title;
+  if (!isFree(order) || order.status === 'cancelled') return orderStates()[order.status];
+  return order.status === 'complete' ? t`Confirmed` : t`Reserved for you`;
+}
+
+// An order gives the status of its last refund, which may have been for only a part of it.
+function refundOf(order: Order, status: NonNullable<Order['refundStatus']>): string {
+  const isPartial = order.status === 'complete' && !hasNoTicketLeft(order);
+  if (isFree(order)) return isPartial ? t`Partly returned` : t`Returned, with nothing to refund`;
+  return isPartial && status === 'succeeded' ? t`Partly refunded` : refundStates()[status];
+}
+
 export function MyOrders({ only }: { only?: Order['status'] }) {
   const query = useQuery(myOrdersQuery);
+  const cameByLink = useLocation().search.has('linked');
   const rows = query.data?.filter((order) => !only || order.status === only) ?? [];
   if (!query.data) {
     return query.failureReason ? (
@@ -41,7 +56,9 @@ export function MyOrders({ only }: { only?: Order['status'] }) {
         </ButtonLink>
       }
     >
-      {t`When you buy a ticket, you will find it here.`}
+      {cameByLink
+        ? t`The link has signed you in, but this address has no completed order. If it was for free tickets whose reservation has ended, order them again.`
+        : t`When you buy a ticket, you will find it here.`}
     </Empty>
   );
 }
@@ -51,7 +68,7 @@ export function OrdersToPay() {
   const open = useQuery(myOrdersQuery).data?.filter(({ status }) => status === 'created' || status === 'awaiting:payment') ?? [];
   if (open.length === 0) return null;
   return (
-    <Section title={t`Waiting for payment`}>
+    <Section title={open.every(isFree) ? t`Waiting for your confirmation` : t`Waiting for payment`}>
       <Rows orders={open} />
     </Section>
   );
@@ -80,7 +97,7 @@ function Row({ order }: { order: Order }) {
   const stamp =
     isVoid ? { text: t`Void` }
     : order.status === 'complete' && order.test ? { text: t`Test`, tone: 'quiet' as const }
-    : order.status === 'complete' ? { text: t`Paid`, tone: 'good' as const }
+    : order.status === 'complete' ? { text: isFree(order) ? t`Free` : t`Paid`, tone: 'good' as const }
     : null;
   return (
     <>
@@ -96,9 +113,9 @@ function Row({ order }: { order: Order }) {
       />
       <div className={css.facts}>
         <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
-          {hasNoTicketLeft(order) ? lossOf(order).title : orderStates()[order.status]}
+          {stateOf(order)}
         </p>
-        {order.refundStatus && <p className="soft">{totalOf(order) === 0 ? t`Returned, with nothing to refund` : refundStates()[order.refundStatus]}</p>}
+        {order.refundStatus && <p className="soft">{refundOf(order, order.refundStatus)}</p>}
         {order.disputeStatus && <p className="soft">{disputeStates()[order.disputeStatus]}</p>}
         {left_ms > 0 && <p className="soft">{t`${{ time: clockText(left_ms) }} left`}</p>}
       </div>

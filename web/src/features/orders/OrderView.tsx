@@ -16,7 +16,7 @@ import { orderHistoryQuery, orderQuery } from './api';
 import { reasonText } from './declines';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
-import { hasNoTicketLeft, lossOf, totalOf, wasLost } from './summary';
+import { hasNoTicketLeft, isFree, lossOf, totalOf, wasLost } from './summary';
 import { UnpaidHead } from './UnpaidHead';
 import css from './OrderView.module.css';
 
@@ -109,7 +109,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
         </div>
         <div className={css.side}>
           {isOpen && <OrderSeats order={order} />}
-          <OrderTrail history={totalOf(order) === 0 ? history.filter(({ event }) => !event.startsWith('refund')) : history} />
+          <OrderTrail order={order} history={history} />
         </div>
       </div>
     </>
@@ -128,17 +128,20 @@ function outcomeOf(order: Order, expired: boolean): string | null {
     case 'created':
       return null;
     case 'awaiting:payment':
-      return t`Charging the card.`;
+      return isFree(order) ? null : t`Charging the card.`;
     case 'complete':
-      return hasNoTicketLeft(order) ? lossOf(order).body : t`Payment received. ${{ title: order.ticket.title }} now belongs to you.`;
+      if (hasNoTicketLeft(order)) return lossOf(order).body;
+      return isFree(order) ? t`The order is confirmed.` : t`Payment received. ${{ title: order.ticket.title }} now belongs to you.`;
     case 'cancelled':
       return expired ? t`The order has expired.` : t`The order has been cancelled.`;
   }
 }
 
+const lastAttempt = (history: OrderHistoryEntry[]): OrderHistoryEntry | undefined => history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
+
 function Stage(props: OutcomeProps) {
   const { order, expired, history } = props;
-  const last = history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
+  const last = lastAttempt(history);
   useAnnounced(outcomeOf(order, expired));
   if (order.status === 'created' || order.status === 'awaiting:payment') {
     return (
@@ -163,16 +166,23 @@ function described({ event, reason, code }: OrderHistoryEntry): string {
   return (event === 'cancelled' && cancellations()[reason]) || `${name}: ${reasonText({ message: reason, code })}`;
 }
 
-function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
+function OrderTrail({ order, history }: { order: Order; history: OrderHistoryEntry[] }) {
   if (history.length === 0) return null;
-  const lines = history.map((entry) => ({ ...entry, text: described(entry) })).filter(({ text }) => text);
+  // The payment panel gives the reason for the latest decline.
+  const explained = order.status === 'created' && lastAttempt(history);
+  const textOf = (entry: OrderHistoryEntry): string => {
+    if (isFree(order) && entry.event === 'paid') return t`Confirmed`;
+    if (isFree(order) && /^(refund|payment_started)/.test(entry.event)) return '';
+    return entry === explained ? eventNames()[entry.event] : described(entry);
+  };
+  const lines = history.map((entry) => ({ ...entry, text: textOf(entry) })).filter(({ text }) => text);
   return <Receipt title={t`What happened`} lines={lines} />;
 }
 
 function stampOf(order: Order, expired: boolean) {
   if (hasNoTicketLeft(order)) return { text: t`Void`, tone: 'bad' as const };
   if (order.status === 'complete' && order.test) return { text: t`Test`, tone: 'quiet' as const };
-  if (order.status === 'complete') return { text: t`Paid`, tone: 'good' as const };
+  if (order.status === 'complete') return { text: isFree(order) ? t`Free` : t`Paid`, tone: 'good' as const };
   if (order.status !== 'cancelled') return null;
   return { text: expired ? t`Expired` : t`Void`, tone: 'bad' as const };
 }

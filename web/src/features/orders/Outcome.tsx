@@ -5,7 +5,7 @@ import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { hasNoTicketLeft, isShowTakenDown, lossOf, wasLost } from './summary';
+import { hasNoTicketLeft, isFree, isShowTakenDown, lossOf, wasLost } from './summary';
 
 const endings = () => ({ by_seller: t`The seller ended the reservation`, by_operator: t`The operator ended the reservation` } as Record<string, string>);
 
@@ -42,7 +42,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   const endedBy = endings()[end?.reason ?? ''];
   const unclear = history.some((entry) => entry.reason === 'payment_unclear');
   // Certain only when the history is here, and nobody had to look for money that was taken.
-  const isFree = !unclear && end && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
+  const isUncharged = !unclear && end && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
   const showId = order.showId ?? order.show?.id;
   const mayBeTakenDown = showId ? isShowTakenDown(order) : end?.reason === 'by_operator';
   return (
@@ -60,7 +60,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
         </>
       }
     >
-      {expired ? t`It was not paid in time, so it is no longer reserved for you.` : endedBy ? t`Nothing is reserved for you any more.` : t`It is no longer reserved for you.`} {isFree ? t`You were not charged.` : t`If you were charged, you will be refunded.`}
+      {expired && !isFree(order) ? t`It was not paid in time, so it is no longer reserved for you.` : endedBy ? t`Nothing is reserved for you any more.` : t`It is no longer reserved for you.`} {!isFree(order) && (isUncharged ? t`You were not charged.` : t`If you were charged, you will be refunded.`)}
     </Notice>
   );
 }

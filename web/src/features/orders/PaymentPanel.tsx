@@ -5,7 +5,7 @@ import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, focusOutcome, Notice, outcomeProps } from '@/components/Notice';
-import { ProofOffer } from '@/components/ProveAddress';
+import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { TermsNote } from '@/components/TermsNote';
 import { announce } from '@/lib/announce';
 import { hasStatus, isTransient } from '@/lib/api';
@@ -60,6 +60,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const charge = () => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen));
   const cancel = useMutation({ mutationFn: () => cancelOrder(order), onSettled: refresh });
 
+  const needsProof = useProofHelps(pay.error);
   const left_ms = useRemaining(order.expiresAt);
   useEffect(() => {
     if (pay.error) focusOutcome();
@@ -93,7 +94,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   if (left_ms <= 0 && !isTransient(payError)) {
     return (
       <Notice tone="wait" outcome title={t`Time is up`}>
-        {t`The ticket is going back on sale.`}
+        {t`Your reservation is ending.`}
       </Notice>
     );
   }
@@ -122,8 +123,8 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
     <div className={css.pay}>
       {countdown}
       {why && (
-        <Notice tone="bad" outcome title={isOfCard(why) ? t`The card was declined` : t`The payment did not go through`}>
-          {isOfCard(why) ? t`The bank says: ${{ reason: sentenceOf(why) }} Nothing was charged. Try another card while the ticket is reserved for you.` : sentenceOf(why)}
+        <Notice tone="bad" outcome title={t`The payment did not go through`}>
+          {isOfCard(why) ? t`The bank says: ${{ reason: sentenceOf(why) }} Nothing was charged. Try another card while your reservation lasts.` : sentenceOf(why)}
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
@@ -143,7 +144,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         <div className={css.payNow}>
           <TermsNote />
           <Button
-            look="primary"
+            look={needsProof ? 'plain' : 'primary'}
             wide
             disabled={config.gateway !== 'sandbox' && cardForm === null}
             busy={saveAddress.isPending || readCard.isPending}
@@ -164,7 +165,7 @@ function LetGo({ busy, onLetGo }: { busy: boolean; onLetGo: () => void }) {
   const [isAsked, setAsked] = useState(false);
   const ask = () => {
     setAsked(!isAsked);
-    announce(isAsked ? '' : t`Puts the ticket back on sale at once: someone else may buy it.`);
+    announce(isAsked ? '' : t`This ends your reservation at once, so that others can order.`);
   };
   return (
     <div className={css.letGo}>
@@ -178,7 +179,7 @@ function LetGo({ busy, onLetGo }: { busy: boolean; onLetGo: () => void }) {
           {busy ? t`Letting it go…` : t`Yes, let it go`}
         </Button>
       )}
-      <span className="soft">{t`Puts the ticket back on sale at once: someone else may buy it.`}</span>
+      <span className="soft">{t`This ends your reservation at once, so that others can order.`}</span>
     </div>
   );
 }
@@ -196,7 +197,7 @@ function Charging({ order }: { order: Order }) {
       <p className="soft">
         {isSending
           ? t`Keep this page open: your payment has not been confirmed yet. Sending it again counts as the same payment: you pay at most once.`
-          : t`The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and the ticket is reserved for you until then.`}
+          : t`The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and your reservation lasts until then.`}
       </p>
     </div>
   );

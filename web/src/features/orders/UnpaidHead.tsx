@@ -57,7 +57,7 @@ export function UnpaidHead({ order }: { order: Order }): ReactNode {
           {ticket.title}
         </h1>
         {order.show && <p>{occasionText(order.show)}</p>}
-        <p>{`${plural({ count: tickets?.length ?? 1 }, { one: '# ticket', other: '# tickets' })} · ${money(total, currency)}`}</p>
+        <p>{`${plural({ count: tickets?.length ?? 1 }, { one: '# ticket', other: '# tickets' })} · ${total === 0 ? t`Free` : money(total, currency)}`}</p>
         {seats.length > 0 && seats.length <= seats_named_max && (
           <p className="soft" dir="auto">
             {seats.join(' · ')}

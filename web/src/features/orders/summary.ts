@@ -3,6 +3,8 @@ import type { Order, OrderHistoryEntry } from '@/lib/schema';
 
 export const totalOf = (order: Order): number => order.total ?? order.ticket.price;
 
+export const isFree = (order: Order): boolean => totalOf(order) === 0;
+
 /** The order was paid, and all its tickets have been refunded or resold since. */
 export const hasNoTicketLeft = ({ ticketStatus, tickets = [] }: Order): boolean =>
   ticketStatus !== undefined && !tickets.some(({ status }) => status === 'valid');
