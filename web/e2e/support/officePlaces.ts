@@ -41,7 +41,7 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
         await sees(page, 'Tickets to move');
       },
     },
-    { name: 'show-sales', who: 'cashier', path: `/shows/${show}/manage`, shows: 'Tickets sold.' },
+    { name: 'show-sales', who: 'cashier', path: `/shows/${show}/manage`, shows: 'Peak:' },
     { name: 'guest-list', who: 'cashier', path: `/door/guests?show=${show}`, shows: 'Viola Messaline' },
     { name: 'invoices', who: 'cashier', path: '/invoices', shows: /^(TEST-)?ST-/ },
   ];

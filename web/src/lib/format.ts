@@ -1,5 +1,6 @@
 // Money and time as people read them, by the browser's own rules for the reader's language and region.
 import { i18n } from '@lingui/core';
+import { t } from '@lingui/core/macro';
 
 /** Such as "de-CH". */
 export const locale = (): string => i18n.locales?.[0] ?? 'en';
@@ -71,6 +72,9 @@ export function serial(id: string): string {
   const tail = id.slice(-9).toUpperCase();
   return `${tail.slice(0, 3)} ${tail.slice(3, 6)} ${tail.slice(6)}`;
 }
+
+/** The same with its label, and with spaces at which no line breaks. */
+export const ticketNumber = (id: string): string => t`No. ${{ serial: serial(id) }}`.replaceAll(' ', '\u00a0');
 
 /** A user's text inside a sentence, so that it keeps its own direction of writing. */
 export const isolated = (text: string): string => `\u2068${text}\u2069`;

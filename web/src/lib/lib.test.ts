@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { ApiError, nextCursor, send, Unreachable, waitAfter } from './api';
-import { clockText, durationText, money, serial } from './format';
+import { clockText, durationText, money, serial, ticketNumber } from './format';
 import { keyFor, pendingBody, settle } from './intent';
 import { patiently } from './patiently';
 import { match, safeReturn } from './router';
@@ -53,6 +53,7 @@ test('money and serial numbers as they are printed', () => {
   expect(money(1.5, { code: 'kwd', decimals: 3 })).toMatch(/1\.500$/);
   expect(money(1.5, { code: 'huf', decimals: 2 })).toMatch(/1\.50$/);
   expect(serial('65a1f0c2b3d4e5f60718293b')).toBe('607 182 93B');
+  expect(ticketNumber('65a1f0c2b3d4e5f60718293b')).toBe('No.\u00a0607\u00a0182\u00a093B');
 });
 
 test('addresses and where they lead', () => {

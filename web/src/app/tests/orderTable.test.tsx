@@ -78,7 +78,7 @@ test('from the overview, one ticket is found and refunded in three clicks', asyn
   answer(server, `POST /api/orders/${kim.orderId}/refunds`, { status: 'succeeded' }, 201);
   const { user } = open('/office');
   await user.type(await screen.findByRole('searchbox'), 'kim{Enter}');
-  await user.click(await button(/^Refund this ticket….*000 101$/));
+  await user.click(await button(/^Refund this ticket….*000\s101$/));
   const dialog = within(screen.getByRole('dialog', { name: 'Refund this ticket' }));
   expect(dialog.getByRole('button', { name: 'Do not refund' })).toHaveFocus();
   await user.click(dialog.getByRole('button', { name: 'Refund $11.00' }));
@@ -120,4 +120,19 @@ test('during an upgrade the table says so, and the search works', async () => {
   await screen.findByText('This is available once every node of the shop runs the new release.');
   await user.type(screen.getByRole('searchbox'), 'kim{Enter}');
   expect(await rows()).toHaveLength(2);
+});
+
+test('a mail that was skipped on purpose is not called undelivered', async () => {
+  const { open, server, kim, theatre } = withTwoOrders();
+  const path = serveOrder(server, kim, { sellerId: theatre.id });
+  const mail = ['obsolete', 'rejected'].map((outcome) => ({
+    id: outcome,
+    kind: 'confirmation',
+    queuedAt: kim.createdAt,
+    outcome,
+  }));
+  answer(server, `GET /api/orders/${kim.orderId}/mail`, { mail });
+  open(path);
+  await screen.findByText(/Tickets · Not needed$/);
+  expect(screen.getAllByText(/Not delivered/)).toHaveLength(1);
 });

@@ -58,3 +58,30 @@ test('a scan is sent for the organisation, and keeps waiting while the member is
   expect(door.scans.map(({ state }) => state)).toEqual(['queued']);
   expect(new Door(undefined, undefined).scans).toEqual([]);
 });
+
+test.each([
+  ['/selling', 'GET /api/tickets/mine'],
+  ['/organisation', `GET /api/organisations/${theatre.id}`],
+])('%s tells a member of the missing second factor once, and shows no failure', async (path, refused) => {
+  server.memberships = [{ ...theatre, role: 'owner', requiresSecondFactor: true }];
+  answer(server, 'GET /api/users/me', { ...server.user, secondFactor: false });
+  answer(server, refused, { errors: [{ message: 'Set one up', code: 'second_factor_missing' }] }, 403);
+  openPage(`${path}?organisation=${theatre.id}`, server);
+  await screen.findByRole('link', { name: 'Set up your own second factor' });
+  await screen.findByRole('heading', { level: 1, name: path === '/selling' ? 'This organisation requires a second factor' : 'Town Theatre' });
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Save the name' })).toBeNull();
+});
+
+test('the log links an entry to what it is about', async () => {
+  const team = { ...theatre, role: 'owner' as const, members: [], invitations: [], keys: [] };
+  const target = newId();
+  server.memberships = [team];
+  answer(server, `GET /api/organisations/${theatre.id}`, team);
+  answer(server, `GET /api/organisations/${theatre.id}/log`, ['edit_show', 'end_hold', 'edit_listing'].map((action) => ({ id: action, at: '2047-06-14T14:00:00.000Z', action, target })));
+  openPage(`/organisation?organisation=${theatre.id}`, server);
+  const pageOf = async (name: string): Promise<string | null> => (await screen.findByRole('link', { name })).getAttribute('href');
+  expect(await pageOf('Changed a show')).toBe(`/shows/${target}/manage`);
+  expect(await pageOf('Ended a reservation')).toBe(`/office/orders/${target}`);
+  expect(await pageOf('Changed a listing')).toBe(`/tickets/${target}`);
+});

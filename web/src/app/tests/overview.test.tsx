@@ -121,3 +121,17 @@ test('a further price shares the seats unless the seller asks for more places', 
     { categories: [{}, {}, { name: 'Child', capacity: null, sharesWith: 'Stalls' }] },
   ]);
 });
+
+test('the bars of a show’s sales are at least a minute wide', async () => {
+  const { server, show, open } = venueFor('owner');
+  const counts = { sold: 3, held: 0, available: 1, checkedIn: 0, waiting: 0, takings: 60 };
+  const timeline = ['00:40', '00:50', '01:00'].map((time) => ({
+    from: `2047-06-01T12:${time}.000Z`,
+    tickets: 1,
+    takings: 20,
+  }));
+  const sales = { ...counts, categories: [], intervalMs: 10_000, timeline };
+  answer(server, `GET /api/shows/${show.id}/sales`, sales);
+  open(`/shows/${show.id}/manage`);
+  await screen.findByRole('img', { name: 'Tickets sold per minute. Peak: 2.' });
+});

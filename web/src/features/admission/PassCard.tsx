@@ -7,7 +7,7 @@ import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
 import { OwnFile } from '@/components/OwnFile';
 import { send } from '@/lib/api';
-import { formatDateTime, money, serial } from '@/lib/format';
+import { formatDateTime, money, ticketNumber } from '@/lib/format';
 import { guestToken } from '@/lib/guest';
 import { keys } from '@/lib/keys';
 import { patiently } from '@/lib/patiently';
@@ -52,7 +52,7 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
   const doors = show?.doorsAt && t`Doors: ${{ time: timeBeside(show.doorsAt, show.startsAt) }}`;
   const when = show ? venueTime(show.startsAt, show.timeZone) : pass.when;
   const seat = seatText(pass);
-  const facts = [doors, pass.venue, show?.address, seat && pass.category, t`No. ${{ serial: serial(pass.id) }}`].filter(Boolean);
+  const facts = [doors, pass.venue, show?.address, seat && pass.category, ticketNumber(pass.id)].filter(Boolean);
   const close = (): void => {
     setAction(null);
     setWasChanged(true);

@@ -214,7 +214,7 @@ function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
       <p className="soft" role="status">
         {data?.length === 0
           ? t`No ticket matches.`
-          : (data?.length ?? 0) > rows_shown ? t`More tickets match. Type more to narrow them down.` : t`Ask for the door reference on the ticket: only its holder knows it. Names, numbers and seats are not secret. E-mail needs a connection.`}
+          : (data?.length ?? 0) > rows_shown ? t`More tickets match. Type more to narrow them down.` : t`Compare the door reference with the one on the guest’s ticket. Names, numbers and seats are not secret. E-mail needs a connection.`}
       </p>
       <ErrorNotice error={error} />
       <ul className={css.rows}>

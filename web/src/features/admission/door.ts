@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
 import { categoryAt } from '@/lib/categories';
-import { locale, serial } from '@/lib/format';
+import { locale, ticketNumber } from '@/lib/format';
 import { languageHeader } from '@/lib/language';
 import { occasionText } from '@/lib/occasion';
 import type { DoorTicket, ErrorEntry, Ticket, TicketKeys } from '@/lib/schema';
@@ -110,7 +110,7 @@ export class Door {
   labelOf(ticket: DoorTicket): string {
     const category = categoryAt(this.list?.show?.categories ?? [], ticket.categoryIndex)?.name;
     const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
-    return [ticket.title, date, category, seatText(ticket), t`No. ${{ serial: serial(ticket.id) }}`].filter(Boolean).join(' · ');
+    return [ticket.title, date, category, seatText(ticket), ticketNumber(ticket.id)].filter(Boolean).join(' · ');
   }
 
   /** Empty if the list has none. Names are not stored with the scans, so an erased one is gone after the next reload. */

@@ -34,7 +34,10 @@ const kindNames = (): Record<string, string> => ({
   resale_reverted: t`Resale undone`,
 });
 
-const stateOf = ({ outcome }: Mail): string => (!outcome ? t`Waiting to be sent` : outcome === 'sent' ? t`Sent` : t`Not delivered`);
+function stateOf({ outcome }: Mail): string {
+  if (!outcome) return t`Waiting to be sent`;
+  return outcome === 'sent' ? t`Sent` : outcome === 'obsolete' ? t`Not needed` : t`Not delivered`;
+}
 
 interface Props {
   sale: Sale;
@@ -65,7 +68,7 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
       {data?.mail.length === 0 && <p className="soft">{t`No mail has been sent.`}</p>}
       <ul className={css.small} aria-label={t`Mail about this order`}>
         {data?.mail.map((mail) => (
-          <li key={mail.id}>{[formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.error].filter(Boolean).join(' · ')}</li>
+          <li key={mail.id}>{[formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.outcome !== 'obsolete' && mail.error].filter(Boolean).join(' · ')}</li>
         ))}
       </ul>
       {data?.sellerEmail && <a href={`mailto:${encodeURIComponent(data.sellerEmail).replace('%40', '@')}?subject=${sale.orderNumber}`}>{t`Write to the seller: ${{ email: data.sellerEmail }}`}</a>}

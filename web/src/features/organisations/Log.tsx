@@ -19,6 +19,7 @@ const orderActions = (): Record<string, string> => ({
   refund: t`Refunded an order`,
   void_tickets: t`Voided tickets`,
   relist: t`Put tickets back on sale`,
+  end_hold: t`Ended a reservation`,
   move_seats: t`Moved a buyer to other seats`,
   correct_address: t`Sent tickets to another address`,
   resend_tickets: t`Sent tickets again`,
@@ -58,13 +59,13 @@ const otherActions = (): Record<string, string> => ({
   stop_production: t`Stopped a sale`,
   cancel_production: t`Cancelled a production`,
   send_message: t`Wrote to an audience`,
-  end_hold: t`Ended a reservation`,
   given_back: t`Gave the organisation back`,
 });
 
 function pageOf({ action, target }: Entry): string | undefined {
   if (!target) return undefined;
   if (action in orderActions()) return `/office/orders/${target}`;
+  if (action.endsWith('_listing')) return `/tickets/${target}`;
   if (action.endsWith('_production')) return `/productions/${target}/manage`;
   return action.endsWith('_show') || action === 'send_message'
     ? `/shows/${target}/manage`

@@ -4,9 +4,10 @@ import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
 import { Notice } from '@/components/Notice';
-import { Section } from '@/components/Page';
+import { Empty, Section } from '@/components/Page';
 import { useAccount } from '@/lib/account';
 import { announce } from '@/lib/announce';
+import { useSeller } from '@/lib/seller';
 import { type Team, useChange } from './api';
 import css from './organisations.module.css';
 
@@ -46,17 +47,18 @@ export function Security({ team }: { team: Team }): ReactNode {
   );
 }
 
-/** For a member of an organisation that requires one. */
-export function MissingSecondFactor(): ReactNode {
-  const account = useAccount();
-  return (
-    account &&
-    !account.secondFactor && (
-      <Notice
-        tone="wait"
-        title={t`This organisation requires a second factor`}
-        actions={<SetUpLink />}
-      />
-    )
+/** Whether the chosen organisation requires a second factor that the user does not have. */
+export function useLacksSecondFactor(): boolean {
+  const isRequired = useSeller().requiresSecondFactor === true;
+  const account = useAccount(isRequired);
+  return isRequired && account !== undefined && !account.secondFactor;
+}
+
+export function MissingSecondFactor({ isPage }: { isPage: boolean }): ReactNode {
+  const title = t`This organisation requires a second factor`;
+  return isPage ? (
+    <Empty page name={title} title={title} action={<SetUpLink />} />
+  ) : (
+    <Notice tone="wait" title={title} actions={<SetUpLink />} />
   );
 }

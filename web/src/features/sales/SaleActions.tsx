@@ -6,7 +6,7 @@ import { Button } from '@/components/Button';
 import { CommandForm, type Question } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
-import { money, serial } from '@/lib/format';
+import { money, ticketNumber } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
@@ -86,7 +86,7 @@ function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode }
       {tickets.map(({ ticketId, title, price, voidReason }) => (
         <label key={ticketId} className={css.choice}>
           <input type="checkbox" checked={ids.includes(ticketId)} onChange={({ target }) => setIds(target.checked ? [...ids, ticketId] : ids.filter((id) => id !== ticketId))} />
-          <span dir="auto">{[title, money(price, currency), t`No. ${{ serial: serial(ticketId) }}`.replaceAll(' ', '\u00a0'), voidReason && t`voided`].filter(Boolean).join(' · ')}</span>
+          <span dir="auto">{[title, money(price, currency), ticketNumber(ticketId), voidReason && t`voided`].filter(Boolean).join(' · ')}</span>
         </label>
       ))}
     </div>

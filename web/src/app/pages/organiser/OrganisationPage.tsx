@@ -9,7 +9,7 @@ import { Invitations } from '@/features/organisations/Invitations';
 import { Log } from '@/features/organisations/Log';
 import { Members } from '@/features/organisations/Members';
 import { roleNames, roleRights } from '@/features/organisations/roles';
-import { Security } from '@/features/organisations/Security';
+import { Security, useLacksSecondFactor } from '@/features/organisations/Security';
 import { Founding, Leaving, Naming } from '@/features/organisations/Standing';
 import { useOrganisations } from '@/lib/organisations';
 import { useSeller } from '@/lib/seller';
@@ -29,6 +29,7 @@ export function OrganisationPage(): ReactNode {
 function Content(): ReactNode {
   const { name, role, approved, blocked, organisation, may } = useSeller();
   const { sellersNeedApproval } = useConfig();
+  const isLockedOut = useLacksSecondFactor() || blocked;
   const list = useOrganisations();
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
   const lead = name ? `${t`Your role: ${{ role: roleNames()[role] }}.`} ${roleRights()[role]}` : t`An organisation owns shows and money, and lets a team work on them.`;
@@ -36,9 +37,9 @@ function Content(): ReactNode {
     <>
       <PageHead title={name ? <bdi>{name}</bdi> : t`Organisation`} lead={lead} />
       <ApprovalNotice hasLink={false} />
-      {sellersNeedApproval && approved && !blocked && <Notice tone="good" title={t`The shop has approved this organisation`} />}
-      {name && !blocked && may('manage') && <TeamSections />}
-      {!blocked && may('own') && <Naming />}
+      {sellersNeedApproval && approved && !isLockedOut && <Notice tone="good" title={t`The shop has approved this organisation`} />}
+      {name && !isLockedOut && may('manage') && <TeamSections />}
+      {!isLockedOut && may('own') && <Naming />}
       {organisation && <Leaving />}
       <Founding />
     </>

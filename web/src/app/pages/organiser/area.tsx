@@ -5,7 +5,7 @@ import { Fragment, type ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { TicketSkeletons } from '@/components/Page';
-import { MissingSecondFactor } from '@/features/organisations/Security';
+import { MissingSecondFactor, useLacksSecondFactor } from '@/features/organisations/Security';
 import { isolated } from '@/lib/format';
 import { namesResource, useSwitchTo } from '@/lib/organisations';
 import { useLocation } from '@/lib/router';
@@ -15,11 +15,16 @@ import { useCurrentUser } from '@/lib/session';
 export { Switcher } from '@/features/organisations/Switcher';
 export { AreaNavigation } from '../../AreaNavigation';
 
+// Without a required second factor, a member can still join, found or leave an organisation, and use a staff link.
+const isOpenToAll = (path: string): boolean => path === '/join' || path === '/organisation' || window.location.hash.startsWith('#door_');
+
 export function OrganiserArea({ children }: { children: ReactNode }): ReactNode {
   const client = useQueryClient();
   const user = useCurrentUser();
   const { organisation, may: _may, lost, ...chosen } = useSeller();
   const { path, search } = useLocation();
+  const lacksFactor = useLacksSecondFactor();
+  const isLocked = lacksFactor && !isOpenToAll(path);
   // A page about one show or ticket switches to its owner itself.
   const asked = useSwitchTo(namesResource(path) ? undefined : (search.get('organisation') ?? undefined));
   if (asked === 'waiting') return <TicketSkeletons count={1} />;
@@ -29,9 +34,11 @@ export function OrganiserArea({ children }: { children: ReactNode }): ReactNode 
       {lost !== undefined && <Notice tone="wait" title={t`You are no longer a member of ${{ name: isolated(lost) }}`} actions={dismiss} />}
       {user && asked === 'foreign' && lost === undefined && <Notice tone="wait" title={t`This link is for an organisation that you cannot work for now`} />}
       {chosen.blocked && <Notice tone="bad">{t`This organisation is blocked. Contact the operator of the shop.`}</Notice>}
-      {chosen.requiresSecondFactor && <MissingSecondFactor />}
+      {lacksFactor && <MissingSecondFactor isPage={isLocked} />}
+      {/* It may belong to another organisation, to which it then switches. */}
+      {isLocked && namesResource(path) && <div hidden>{children}</div>}
       {/* Nothing that was typed for one organisation is sent for another. */}
-      <Fragment key={organisation}>{children}</Fragment>
+      {!isLocked && <Fragment key={organisation}>{children}</Fragment>}
     </>
   );
 }

@@ -15,6 +15,7 @@ const countNames = () => ({ sold: t`Sold`, held: t`In unpaid orders`, available:
 
 const refresh_ms = 10_000;
 const bars_min = 20;
+const minute_ms = 60_000;
 const columns = ['sold', 'held', 'available'] as const;
 
 export function SalesView({ show }: { show: Show }) {
@@ -47,7 +48,7 @@ export function SalesView({ show }: { show: Show }) {
           </div>
         ))}
       </dl>
-      <Chart {...sales} />
+      <Chart {...byMinuteAtLeast(sales)} />
       <table className={css.table}>
         <thead>
           <tr>
@@ -75,6 +76,18 @@ export function SalesView({ show }: { show: Show }) {
   );
 }
 
+// Sales that span little time come in buckets of seconds, but the chart's times have only minutes.
+function byMinuteAtLeast(sales: ShowSales): ShowSales {
+  if (sales.intervalMs >= minute_ms) return sales;
+  const minutes = new Map<number, ShowSales['timeline'][number]>();
+  for (const { from, tickets, takings } of sales.timeline) {
+    const minute = Math.floor(Date.parse(from) / minute_ms);
+    const sum = minutes.get(minute) ?? { from: new Date(minute * minute_ms).toISOString(), tickets: 0, takings: 0 };
+    minutes.set(minute, { ...sum, tickets: sum.tickets + tickets, takings: sum.takings + takings });
+  }
+  return { ...sales, intervalMs: minute_ms, timeline: [...minutes.values()] };
+}
+
 function Chart({ timeline, intervalMs }: ShowSales) {
   const currency = useCurrency();
   const peak = Math.max(0, ...timeline.map(({ tickets }) => tickets));
@@ -86,5 +99,6 @@ function Chart({ timeline, intervalMs }: ShowSales) {
     value: tickets,
     text: `${timeOf(i - padding)}: ${plural({ count: tickets }, { one: '# ticket', other: '# tickets' })}, ${money(takings, currency)}`,
   }));
-  return <BarChart caption={t`Tickets sold. Each bar is ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`} bars={bars} axis={[timeOf(-padding), timeOf(timeline.length)]} />;
+  const caption = intervalMs === minute_ms ? t`Tickets sold per minute. Peak: ${{ peak: formatCount(peak) }}.` : t`Tickets sold. Each bar is ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`;
+  return <BarChart caption={caption} bars={bars} axis={[timeOf(-padding), timeOf(timeline.length)]} />;
 }

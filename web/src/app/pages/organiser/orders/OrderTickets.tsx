@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { DataTable } from '@/components/DataTable';
 import { isValid, type Item } from '@/features/sales/refundable';
-import { formatDateTime, isolated, money, serial } from '@/lib/format';
+import { formatDateTime, isolated, money, ticketNumber } from '@/lib/format';
 import type { Sale, Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
@@ -27,7 +27,7 @@ export function OrderTickets({
   const placeOf = ({ ticketId }: Item) => order.tickets?.find(({ id }) => id === ticketId);
   const nameOf = (item: Item): string =>
     sale.showId ? seatText(placeOf(item) ?? {}) || t`General admission` : item.title;
-  const numberOf = ({ ticketId }: Item): string => t`No. ${{ serial: serial(ticketId) }}`;
+  const numberOf = ({ ticketId }: Item): string => ticketNumber(ticketId);
   const state = (item: Item): ReactNode => {
     const holder = holders.find(({ ticketId }) => ticketId === item.ticketId);
     const names = {
