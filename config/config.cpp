@@ -263,6 +263,12 @@ Loaded parse_config(std::string_view toml, std::string_view name,
   return config;
 }
 
+bool has_setting(std::string_view toml, std::string_view key) {
+  if (find_unsafe_toml(toml)) return false;
+  const toml::parse_result parsed = toml::parse(toml);
+  return parsed && parsed.table().at_path(key);
+}
+
 Loaded load_config(const std::filesystem::path& file, std::span<const Override> overrides) {
   const auto unreadable = [&](std::string why) {
     return tl::unexpected{Errors{{file.string(), "", "", std::move(why)}}};
@@ -314,6 +320,8 @@ Errors check(const Config& config) {
        "payments.settle_retry_min", "at most payments.settle_retry_max");
   must(!config.payments.connect || config.payments.gateway != "stripe", "payments.connect",
        "false while payments.gateway is stripe: payouts need stripe_intents");
+  must(!config.payments.connect || !config.accounts.single_venue, "payments.connect",
+       "false while accounts.single_venue is true: a venue is paid through its own Stripe account");
   must(config.payments.connect || config.payments.platform_fee_basis_points == 0,
        "payments.platform_fee_basis_points", "0 unless payments.connect is true");
   must(config.readers.page_limit_default <= config.readers.page_limit_max,
@@ -419,7 +427,7 @@ std::vector<std::string> guards_left_off(const Config& config) {
   if (config.shows.per_account_max == 0)
     warnings.emplace_back(
         "shows.per_account_max is off: an account can create any number of shows");
-  if (!config.accounts.sellers_need_approval)
+  if (!config.accounts.sellers_need_approval && !config.accounts.single_venue)
     warnings.emplace_back(
         "accounts.sellers_need_approval is off: anybody can sell, and under any name");
   if (!config.tickets.transfer_needs_confirmation)

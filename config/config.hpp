@@ -80,6 +80,7 @@ struct AccountSettings {
   std::size_t password_queue_max = 10'000;
   std::int64_t password_wait_ms_max = 15'000;
   bool sellers_need_approval = false;
+  bool single_venue = false;
   bool refuse_common_passwords = false;
   bool invitation_needs_address = false;
   std::int64_t recent_sign_in_ms = 0;          // 0: any session will do
@@ -363,6 +364,8 @@ using Loaded = tl::expected<Config, std::vector<ConfigError>>;
 // Sets one value; what spans several settings is check()'s.
 [[nodiscard]] tl::expected<void, ConfigError> apply_override(Config& config,
                                                              const Override& change);
+// Whether the text is TOML that gives this setting, such as "mail.from", a value.
+[[nodiscard]] bool has_setting(std::string_view toml, std::string_view key);
 
 // The rules that span several settings (a pair given by half, a smallest above a largest).
 // load_config and parse_config have called it already.

@@ -189,6 +189,10 @@ std::vector<Setting> all_settings() {
       flag(SETTING(accounts, sellers_need_approval),
            "Only an organisation that the operator has approved can publish a show or list a "
            "ticket, and only under its approved name. Resales need no approval."),
+      flag(SETTING(accounts, single_venue),
+           "The shop sells only the shows of the venue that owns its Stripe account. An operator "
+           "founds the venue's organisation, which needs no approval. Nobody else can sell, "
+           "except that buyers can resell."),
       flag(SETTING(accounts, refuse_common_passwords),
            "Refuse a new password that is common or easy to guess, by the lists of zxcvbn."),
       flag(SETTING(accounts, invitation_needs_address),

@@ -736,6 +736,73 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/operators:
+    get:
+      tags: [operations]
+      operationId: listOperators
+      summary: The accounts that are operators, oldest first.
+      security: [{operator: []}]
+      responses:
+        '200':
+          description: At most 20.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Account'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [operations]
+      operationId: addOperator
+      summary: Make an account with a confirmed address an operator.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [email, reason], properties: {email: {type: string}, reason: {type: string}}}
+            example: {email: ann@example.com, reason: Covers the holidays}
+      responses:
+        '204':
+          description: It can act as an operator once it has a second factor.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/operators/{id}:
+    delete:
+      tags: [operations]
+      operationId: removeOperator
+      summary: End an account's rights as an operator.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            example: {reason: Has left the theatre}
+      responses:
+        '204':
+          description: Removed. Its next request as an operator is refused.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/accounts/{id}/second-factor:
     delete:
       tags: [operations]
@@ -6073,6 +6140,21 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/nodes:
+    get:
+      tags: [operations]
+      operationId: getNodes
+      summary: As GET /api/admin/cluster, for an operator's account and from any machine.
+      security: [{operator: []}]
+      responses:
+        '200':
+          description: The responding node's view of the cluster.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Cluster'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster:
     get:
       tags: [operations]
@@ -6493,7 +6575,13 @@ components:
   securitySchemes:
     session: {type: apiKey, in: cookie, name: 'express:sess'}
     bearer: {type: http, scheme: bearer, bearerFormat: JWT, description: "The session cookie's token."}
-    operator: {type: http, scheme: bearer, description: "The operator token."}
+    operator:
+      type: http
+      scheme: bearer
+      description: >-
+        The operator token. Instead, an operator's account with a second factor can send its session
+        and `Usher-Role: operator`. Backups, `/api/admin/cluster` and creating a service token take
+        only the token.
     visitor: {type: http, scheme: bearer, description: "The token from POST /api/guests."}
     guest: {type: http, scheme: bearer, description: "The token of a guest's order."}
     staff: {type: http, scheme: bearer, description: "The token of a staff link."}
@@ -7074,7 +7162,7 @@ components:
         - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
         - `role_forbids`: The member's or the API key's role does not allow this.
         - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
-        - `organisation_limit`: A limit of organisations, members, invitations or API keys is reached.
+        - `organisation_limit`: A limit of organisations, members, invitations, API keys or operators is reached.
         - `last_owner`: The organisation would be left without its owner.
         - `seller_not_approved`: The operator has not approved the seller, or not under this name.
         - `too_many_payments`: Too many payments for this order were declined.
@@ -7144,6 +7232,7 @@ components:
       required: [orderIds]
       properties:
         orderIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        operator: {type: boolean, description: Present if the link has made the account an operator.}
     User:
       type: object
       required: [email, id]
@@ -7160,6 +7249,7 @@ components:
         confirmed: {type: boolean}
         proved: {type: boolean, description: Present if a user of the account has opened a link that was mailed to it.}
         passwordless: {type: boolean, description: Present if it has no password.}
+        operator: {type: boolean, description: "Present in an operator's GET /api/users/me."}
         secondFactor: {type: object, required: [recoveryCodes], properties: {recoveryCodes: {type: integer, description: How many are unused.}}}
         blocked: {type: boolean}
         closed: {type: boolean}
@@ -7195,10 +7285,12 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity, remove_second_factor, give_back_organisation]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity, remove_second_factor, give_back_organisation, add_operator, remove_operator]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
+        operatorId: {type: string, description: The operator's account. Absent for the token and the command line.}
+        operatorEmail: {type: string, description: Its present address. Absent once it is closed.}
     HealthItem:
       type: object
       required: [name, status, text]
@@ -7228,7 +7320,8 @@ components:
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
             seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated,
-            second_factor_set, second_factor_removed, organisation_notice, tickets_redirected and sign_in_link.
+            second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and
+            health_failed.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -8899,6 +8992,7 @@ components:
           description: How many decimals the currency has (ISO 4217), and so a price may have.
         gateway: {type: string, enum: [sandbox, stripe_intents, stripe]}
         connect: {type: boolean, description: Present if sellers are paid through payout accounts.}
+        singleVenue: {type: boolean, description: Present if the shop sells only the shows of one venue.}
         sellersNeedApproval: {type: boolean, description: Present if the operator has to approve sellers.}
         platformFeeBasisPoints: {type: integer, description: Present with `connect`. 100 is 1%.}
         stripePublishableKey: {type: [string, 'null']}

@@ -39,6 +39,7 @@ struct Request {
   std::string forwarded_host = {};  // a trusted proxy's X-Forwarded-Host, unchecked; or empty
   std::string_view pattern = {};    // of its route; set by the router, which owns the text
   mutable std::shared_ptr<const JsonDocument> json = {};  // the body, once read_json() has it
+  mutable std::string verified_as = {};  // set by the application, for a caller that it has checked
 
   [[nodiscard]] std::string_view path_param(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_param(std::string_view name) const;

@@ -228,8 +228,12 @@ std::optional<Session> session_of(const AuthOptions& options, const Request& req
   return std::nullopt;
 }
 
+bool has_operator_token(const AuthOptions& options, const Request& request) {
+  return has_bearer(request, options.operator_token) && !request.headers.find(remote_header);
+}
+
 bool is_operator(const AuthOptions& options, const Request& request) {
-  return has_bearer(request, options.operator_token);
+  return !request.verified_as.empty() || has_operator_token(options, request);
 }
 
 std::string session_cookie(const AuthOptions& options, std::string_view token) {

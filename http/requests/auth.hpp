@@ -34,7 +34,7 @@ struct AuthOptions {
   // Also set the cookie as "session" if cookie_name has a colon. RFC 6265 forbids that, and strict
   // cookie jars, such as Go's, drop the cookie.
   bool cookie_alias = false;
-  std::string operator_token;  // empty: there is no operator
+  std::string operator_token;  // empty: only accounts are operators
 };
 
 struct Session {
@@ -71,6 +71,10 @@ class TokenCache;
 // The first that verifies: Authorization: Bearer, then the cookies.
 [[nodiscard]] std::optional<Session> session_of(const AuthOptions& options, const Request& request,
                                                 TimeMs now, TokenCache* cache = nullptr);
+// A proxy adds this header to requests from other machines. The operator token does not count then.
+inline constexpr std::string_view remote_header = "Usher-Remote";
+[[nodiscard]] bool has_operator_token(const AuthOptions& options, const Request& request);
+// By the token, or by an account that the routes have checked (Request::verified_as).
 [[nodiscard]] bool is_operator(const AuthOptions& options, const Request& request);
 
 // Values for Set-Cookie.

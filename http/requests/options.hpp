@@ -82,6 +82,7 @@ struct RouteOptions {
   [[nodiscard]] bool sends_mail() const { return mail_transport != "off"; }
   bool refuses_unconfirmed_recipients = false;  // of transfers, where nobody can confirm an address
   bool sellers_need_approval = false;           // for the page; the use cases read ShopRules
+  bool is_venue = false;                        // likewise
   bool metrics_are_public = true;               // false: /metrics needs the operator token
 };
 

@@ -32,6 +32,8 @@ namespace usher::http {
 struct PaymentCounters {
   std::atomic<std::uint64_t> webhooks{0};
   std::atomic<std::uint64_t> webhooks_rejected{0};
+  std::atomic<bool> has_wrong_secret{
+      false};  // a probe's event was refused, and none accepted since
 };
 
 struct Context {
@@ -130,6 +132,7 @@ void add_user_routes(Routes& routes);
 void add_password_routes(Routes& routes);
 void add_link_routes(Routes& routes);
 void add_second_factor_routes(Routes& routes);
+void add_operator_routes(Routes& routes);
 void add_own_account_routes(Routes& routes);
 void add_moderation_routes(Routes& routes);
 void add_organisation_routes(Routes& routes);

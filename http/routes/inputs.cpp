@@ -13,6 +13,11 @@ std::optional<Response> unless_operator(Context& context, const Request& request
   return not_authorized();
 }
 
+std::optional<Response> unless_token(Context& context, const Request& request) {
+  if (has_operator_token(context.options.auth, request)) return std::nullopt;
+  return not_authorized();
+}
+
 std::optional<Response> unless_signing(Context& context, const Request&) {
   if (context.market.admission.keys().can_sign(context.market.now())) return std::nullopt;
   return problem(failed_with(Failure::unavailable).value());
@@ -29,6 +34,7 @@ std::optional<Response> past_limit(Context& context, const Request& request) {
 }  // namespace guards
 
 const Guard operator_only{guards::unless_operator};
+const Guard token_only{guards::unless_token};
 const Guard can_issue_tickets{guards::unless_signing};
 const Guard sign_in_limit{guards::past_limit<Allowance::sign_ins>};
 const Guard sign_up_limit{guards::past_limit<Allowance::sign_ups>};

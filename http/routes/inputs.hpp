@@ -8,6 +8,7 @@
 namespace usher::http {
 
 extern const Guard operator_only;      // 401
+extern const Guard token_only;         // 401, also for an operator's account
 extern const Guard sign_in_limit;      // 429, for each client
 extern const Guard sign_up_limit;      // likewise
 extern const Guard link_limit;         // likewise

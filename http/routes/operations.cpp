@@ -125,8 +125,8 @@ void add_operation_routes(Routes& routes) {
       .on("GET", "/metrics", get_metrics)
       .on("GET", "/api/admin/stats", {get_stats, operator_only})
       .on("GET", "/api/admin/health", {list_health, operator_only})
-      .on("POST", "/api/admin/backup", {std::bind_front(post_backup, newest), operator_only},
-          replayed_by({std::bind_front(replay_backup, newest), operator_only}))
+      .on("POST", "/api/admin/backup", {std::bind_front(post_backup, newest), token_only},
+          replayed_by({std::bind_front(replay_backup, newest), token_only}))
       .on("GET", "/api/config", get_config);
 }
 

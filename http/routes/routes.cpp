@@ -1,5 +1,6 @@
 #include "http/routes/routes.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <stdexcept>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/cross_origin.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/operators.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
 #include "http/routes/organisations/oversight.hpp"
@@ -82,12 +84,27 @@ Reply run_as_named_user(Context& context, const RouteEntry& entry, const Request
   co_return co_await run_route(context, entry, request);
 }
 
+// A stream ends soon, because only a new request is checked against the list of operators.
+Reply run_as_operator(Context& context, const RouteEntry& entry, const Request& request) {
+  constexpr std::int64_t stream_ms_max = 60'000;
+  co_await admit_operator(context, request);
+  const auto acts_for = request.headers.find(acts_for_header);
+  auto running = acts_for ? run_as_named_user(context, entry, request, *acts_for)
+                          : run_route(context, entry, request);
+  Response response = co_await response_of(std::move(running));
+  if (auto& stream = response.stream)
+    stream->ends_in_ms = std::min(stream->ends_in_ms.value_or(stream_ms_max), stream_ms_max);
+  co_return response;
+}
+
 Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& request) {
   if (const auto wait_s = refuse_request(context, request)) co_return too_many_requests(*wait_s);
   if (writes_a_part(request))
     co_return error_response(400, phrase("Content-Range is not supported: send the complete body"));
   if (is_foreign(context.options.origins, request))
     co_return error_response(403, phrase("Requests from this origin are not allowed"));
+  if (request.headers.find(role_header))
+    co_return co_await run_as_operator(context, entry, request);
   if (const auto acts_for = request.headers.find(acts_for_header))
     co_return co_await run_as_named_user(context, entry, request, *acts_for);
   co_return co_await run_route(context, entry, request);
@@ -180,6 +197,7 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_password_routes(routes);
   add_link_routes(routes);
   add_second_factor_routes(routes);
+  add_operator_routes(routes);
   add_own_account_routes(routes);
   add_moderation_routes(routes);
   add_organisation_routes(routes);

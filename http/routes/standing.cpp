@@ -127,10 +127,11 @@ void note_staff(Context& context, const Request& request) {
 
 RouteTask<> charge_unapproved(Context& context, const Request& request, UserId seller,
                               Allowance allowance, std::size_t cost) {
-  if (limit_of(allowance, context.options).per_second <= 0) co_return {};
+  const bool is_venue = context.market.rules.is_venue;  // its strangers have no allowance
+  if (!is_venue && limit_of(allowance, context.options).per_second <= 0) co_return {};
   const auto approved = co_await attempt(require_approval(context.call_by({}), seller, {}));
   if (approved) co_return {};
-  if (!is(approved.error(), Rejection::seller_not_approved))
+  if (is_venue || !is(approved.error(), Rejection::seller_not_approved))
     co_return tl::unexpected{problem(approved.error())};
   const auto standing = co_await standing_of(context, request, seller);
   const std::string& caller = standing.pool.text.empty() ? request.client : standing.pool.text;

@@ -34,6 +34,7 @@ std::string config_json(const RouteOptions& options) {
       json.field("platformFeeBasisPoints", options.platform_fee_basis_points);
     }
     if (options.sellers_need_approval) json.field("sellersNeedApproval", true);
+    if (options.is_venue) json.field("singleVenue", true);
     json.field("orderLifetimeMs", options.order_lifetime_ms);
     json.key("priceMin").raw(price(validation.price_minor_min));
     json.key("priceMax").raw(price(validation.price_minor_max));

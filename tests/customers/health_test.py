@@ -1,10 +1,16 @@
 """Each secret and each address is made wrong in turn, and the health list names it."""
+import contextlib
+import hmac
 import json
+import logging
 import os
 import subprocess
 import threading
+import time
 import unittest
+from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import parse_qs, urlsplit
 
 from aiosmtpd.smtp import AuthResult
 from node_process import reserved_port
@@ -13,21 +19,48 @@ from program import OPERATOR, SECRETS, eventually
 
 RIGHT = {"STRIPE_KEY": "sk_test_the_right_one", "STRIPE_WEBHOOK_SECRET": "whsec_the_right_one",
          "SMTP_PASSWORD": "the right password", "USHER_DATA_KEY": "the-right-data-key-of-32-bytes-or-more"}
+PAGE_KEY = "pk_test_one"
 WRONG = {name: value.replace("right", "wrong") for name, value in RIGHT.items()}
 
 
 class Stripe(BaseHTTPRequestHandler):
+    """It has one intent, and sends its event when that is cancelled."""
+
     def do_GET(self):
-        is_right = self.headers["Authorization"] == f"Bearer {RIGHT['STRIPE_KEY']}"
         rows = self.server.endpoints if "webhook_endpoints" in self.path else []
-        body = {"object": "list", "data": rows, "has_more": False} if is_right else {
-            "error": {"message": f"Invalid API Key provided: {self.headers['Authorization']}"}}
+        key = PAGE_KEY if "client_secret=" in self.path else RIGHT["STRIPE_KEY"]
+        self.reply(key, {"object": "list", "data": rows, "has_more": False})
+
+    def do_POST(self):
+        form = parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode())
+        if form:
+            self.server.intents.append({"id": "pi_1", "client_secret": "pi_1_secret",
+                                        "metadata": {"probe": form["metadata[probe]"][0]}})
+        self.reply(RIGHT["STRIPE_KEY"], self.server.intents[-1])
+        if self.path.endswith("/cancel") and self.server.endpoints[0]["status"] == "enabled":
+            self.send_event({"type": "payment_intent.canceled", "data": {"object": self.server.intents[-1]}})
+
+    def reply(self, key, body):
+        is_right = self.headers["Authorization"] == f"Bearer {key}"
+        refusal = {"error": {"type": "invalid_request_error",
+                             "message": f"Invalid API Key provided: {self.headers['Authorization']}"}}
         self.send_response(200 if is_right else 401)
         self.end_headers()
-        self.wfile.write(json.dumps(body).encode())
+        self.wfile.write(json.dumps(body if is_right else refusal).encode())
+
+    def send_event(self, event):
+        body, now = json.dumps(event), int(time.time())
+        signature = hmac.new(RIGHT["STRIPE_WEBHOOK_SECRET"].encode(), f"{now}.{body}".encode(), "sha256").hexdigest()
+        url = urlsplit(self.server.endpoints[0]["url"])
+        with contextlib.closing(HTTPConnection(url.netloc)) as shop:
+            shop.request("POST", url.path, body, {"Stripe-Signature": f"t={now},v1={signature}"})
+            shop.getresponse().read()
 
     def log_message(self, *_):
         pass
+
+
+logging.getLogger("mail.log").disabled = True  # it warns of its own code at each login
 
 
 def log_in(_server, _session, _envelope, _mechanism, login):
@@ -42,12 +75,13 @@ class Health(ShopCase):
         threading.Thread(target=self.stripe.serve_forever, args=(0.02,), daemon=True).start()
         self.addCleanup(self.stripe.shutdown)
         self.address, self.nowhere = (f"127.0.0.1:{reserved_port()}" for _ in range(2))
+        self.stripe.intents = []
         self.stripe.endpoints = [{"url": f"http://{self.address}/api/payments/webhook",
                                   "status": "enabled"}]
         self.settings |= {
             "payments.gateway": "stripe_intents", "payments.currency": "eur",
             "payments.stripe_base_url": f"http://127.0.0.1:{self.stripe.server_port}",
-            "payments.stripe_publishable_key": "pk_test_one", "mail.smtp_user": "tickets",
+            "payments.stripe_publishable_key": PAGE_KEY, "mail.smtp_user": "tickets",
             "mail.from": "tickets@example.com", "server.public_url": f"http://{self.address}",
             "archive.url": f"file://{self.folder}/archive", "archive.every": "100ms"}
         self.node = None
@@ -73,24 +107,52 @@ class Health(ShopCase):
         items = self.node.get("/api/admin/health", OPERATOR).json
         return next(each for each in items if each["name"] == name)
 
-    def test_a_right_shop_only_waits_for_its_first_event(self):
+    def add_operator(self):
+        ann = self.sign_up("ann@example.com")
+        token = self.mails(ann, "Confirm")[0].text.split("#token=")[1].split()[0]
+        self.node.post("/api/users/confirmation/complete", {"token": token}, ann.session, 200)
+        self.admin("POST", "operators", 204, email=ann.email, reason="Hired")
+        return ann
+
+    def test_a_right_shop_lacks_only_its_operator(self):
         self.restart()
-        self.assertEqual(self.doctor(), {"failed": [], "warning": ["webhook"]})
+        self.assertEqual(self.doctor(), {"failed": [], "warning": ["operators"]})
         self.assertEqual(self.server.mails, [])
+        self.add_operator()
+        self.assertEqual(self.doctor(), {"failed": [], "warning": []})
+
+    def test_a_failure_is_mailed_once_and_refused_events_are_not(self):
+        rounds = {"health.every": "100ms"}
+        self.restart(rounds)
+        ann = self.add_operator()
+        self.node.wait_for_log("health: ok item=operators")
+        self.node.post("/api/payments/webhook", {"probe": "0" * 64}, {"Stripe-Signature": "t=1,v1=00"}, 400)
+        self.assertEqual(self.doctor()["failed"], [])
+        for _ in range(2):
+            self.restart(rounds, STRIPE_WEBHOOK_SECRET=WRONG["STRIPE_WEBHOOK_SECRET"])
+            intents = len(self.stripe.intents)
+            self.node.wait_for_log("health: failed item=webhook")
+            sessions = self.server.connections  # each round opens one
+            eventually("three more rounds", lambda: self.server.connections > sessions + 3)
+            [mail] = [each for each in self.mails(ann, "The shop has a problem") if "disk" not in each.subject]
+            self.assertIn("Set STRIPE_WEBHOOK_SECRET", mail.text)
+            self.assertEqual(len(self.stripe.intents), intents + 1)
 
     def test_each_wrong_or_missing_secret_and_address_is_named(self):
         for item, settings, secrets in (
                 ("stripe", {}, {"STRIPE_KEY": WRONG["STRIPE_KEY"]}),
                 ("stripe", {"payments.stripe_base_url": f"http://{self.nowhere}"}, {}),
                 ("card_form", {"payments.stripe_publishable_key": ""}, {}),
+                ("payments", {"payments.stripe_publishable_key": "pk_test_of_another"}, {}),
                 ("webhook", {}, {"STRIPE_WEBHOOK_SECRET": ""}),
+                ("webhook", {}, {"STRIPE_WEBHOOK_SECRET": WRONG["STRIPE_WEBHOOK_SECRET"]}),
                 ("mail_server", {}, {"SMTP_PASSWORD": WRONG["SMTP_PASSWORD"]}),
                 ("mail_server", {}, {"SMTP_PASSWORD": ""}),
                 ("mail_server", {"mail.smtp_url": f"smtp://{self.nowhere}"}, {}),
                 ("mail_settings", {"mail.smtp_url": ""}, {}),
-                ("mail_settings", {"server.public_url": ""}, {}),
                 ("public_url", {"server.public_url": f"http://{self.nowhere}"}, {}),
-                ("public_url", {"server.public_url": self.settings["payments.stripe_base_url"]}, {}),
+                ("public_url", {"server.public_url": self.settings["payments.stripe_base_url"]},
+                 {}),
                 ("public_url", {"server.public_url": "https://tickets.example.com"}, {})):
             with self.subTest(item, settings=settings, secrets=list(secrets)):
                 self.restart(settings, **secrets)
@@ -106,7 +168,7 @@ class Health(ShopCase):
         self.stripe.endpoints[0]["status"] = "disabled"
         self.restart({"archive.url": ""})
         self.assertEqual(self.doctor()["warning"],
-                         ["backup", "currency", "webhook", "webhook_endpoint"])
+                         ["backup", "currency", "operators", "webhook", "webhook_endpoint"])
 
     def test_refused_events_are_logged_and_listed_but_are_no_failure(self):
         self.restart()
@@ -140,7 +202,8 @@ class Health(ShopCase):
         for key in WRONG["USHER_DATA_KEY"], "":
             self.restart(sandbox, USHER_DATA_KEY=key)
             self.node.post("/api/payments", payment, buyer.session, 503)
-            self.node.post("/api/box-office/sales", wanted | {"payment": "cash"}, seller.session, 503)
+            self.node.post("/api/box-office/sales", wanted | {"payment": "cash"}, seller.session,
+                           503)
             self.assertEqual(self.doctor()["failed"], ["signing_keys"])
         self.restart(sandbox)
         self.node.post("/api/payments", payment, buyer.session)

@@ -37,6 +37,14 @@ TEST_CASE("records and commands are written and read as their golden files say")
   check_golden_event<ShopIdentity>(folder, "identity_changed", ShopIdentity::Changed{identity},
                                    read, same);
   check_golden_state<ShopIdentity>(folder, "identity", identity, read, same);
+  ShopIdentity::State operated = identity;
+  operated.operators = std::vector<UserId>{{"ann"}, {"bob"}};
+  check_golden_event<ShopIdentity>(folder, "identity_operators_changed",
+                                   ShopIdentity::Changed{operated}, read, same);
+  check_golden_command<ShopIdentity>(folder, "identity_add_operator",
+                                     ShopIdentity::AddOperator{{"ann"}, true}, read, same);
+  check_golden_command<ShopIdentity>(folder, "identity_remove_operator",
+                                     ShopIdentity::RemoveOperator{{"ann"}}, read, same);
   check_golden_event<ShopFile>(folder, "shop_file_stored",
                                ShopFile::Stored{{"No refunds", ShopPart::terms}}, read, same);
 
@@ -44,6 +52,10 @@ TEST_CASE("records and commands are written and read as their golden files say")
   check_golden_event<AuditEntry>(folder, "audit_recorded", AuditEntry::Recorded{entry}, read, same);
   check_golden_state<AuditEntry>(folder, "audit", entry, read, same);
   check_golden_command<AuditEntry>(folder, "audit_record", AuditEntry::Record{entry}, read, same);
+  AuditEntry::State named{AuditAction::add_operator, "bob", "", "::1", 7};
+  named.by = UserId{"ann"};
+  check_golden_event<AuditEntry>(folder, "audit_recorded_by", AuditEntry::Recorded{named}, read,
+                                 same);
 
   const WaitingRoom::Place place{WaitingRoom::Stage::shopping, 8, 9};
   const WaitingRoom::Visit visit{WaitingRoom::Action::join, 10, place, {1, 2, 3, 4, 5, 6, true}};

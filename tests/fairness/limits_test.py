@@ -203,6 +203,8 @@ class Queues(FairShop):
         self.turn(self.browser(), show)
         neighbour = self.browser(network)
         self.assertTrue(neighbour.queue(show)["standby"])
+        [date] = self.seller.does("GET", "seller/dates?waitingRoom=true")
+        self.assertEqual(date["queue"]["waiting"] + date["queue"]["shopping"], 52)
         self.turn(neighbour.prove(), show)
         self.assertLessEqual(sum(each.queue(show)["status"] == "admitted" for each in tokens), 2)
 

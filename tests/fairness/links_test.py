@@ -31,6 +31,22 @@ class Links(FairShop):
         second = self.browser().buy_as_guest(self.show, email=self.ann.email)["orderId"]
         self.assertEqual(self.ann.does("POST", "users/me/guest-orders")["orderIds"], [second])
 
+    def test_a_new_address_needs_a_session_of_an_account_without_a_password(self):
+        away = self.browser()
+        token = away.mailed_token("Confirm your new", lambda: self.ann.prove().does(
+            "POST", "users/address", email=away.email))
+        self.assertIn("Sign in with its present address",
+                      away.call("POST", "users/address/complete", token=token).text)
+        self.ann.does("POST", "users/address/complete", token=token)
+
+    def test_a_reseller_is_told_where_the_money_goes(self):
+        [ticket] = self.ann.prove().book(self.show)
+        self.ann.resell(ticket)
+        self.member().buy(ticket["id"])
+        text = self.only_mail(self.ann, "Sold").text
+        self.assertIn("goes back to the card", text)
+        self.assertIn("/my-tickets", text)
+
     def test_the_request_is_answered_alike_for_every_address(self):
         self.ann.buy_as_guest(self.show)
         answers = [self.browser().call("POST", "users/link", email=each)

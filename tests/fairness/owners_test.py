@@ -67,7 +67,10 @@ class SecondFactors(FairShop):
         team.add("owner", ben)
         rule = f"{team.path}/second-factor"
         self.assertEqual(ben.tries("PUT", rule, required=True), "403 second_factor_missing")
+        door = team.add("door", self.member())
         self.ann.does("PUT", rule, required=True)
+        for member in (self.ann, ben, door):
+            self.assertIn("now requires a second factor", self.mails(member, "Security")[-1].text)
         for method, path, body in (("GET", "codes", {}), ("GET", team.path, {}),
                                    ("PUT", rule, {"required": False}),
                                    ("POST", f"{team.path}/keys", {"label": "k", "role": "door"})):
@@ -173,6 +176,7 @@ class Organisations(FairShop):
         self.operator.does("POST", f"admin/{self.team.path}/owner", email=self.seller.email,
                            reason="Stolen")
         self.assertEqual(self.team.members(), [(self.seller.email, "owner")])
+        self.assertIn("You are now an owner of this organisation.", self.notices(self.seller))
         self.assertEqual([thief.tries("GET", "codes"),
                           gate.tries("GET", f"door/lists/{self.team.id}"),
                           self.browser().tries("GET", "codes", headers=link_of(key))],

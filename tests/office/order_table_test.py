@@ -5,6 +5,7 @@ import unittest
 
 from office_shop import TODAY, OfficeShop, picked
 from program import eventually
+from team import Team
 
 DAY = datetime.timedelta(1)
 
@@ -152,6 +153,15 @@ class OrderTable(OfficeShop):
         self.assertEqual(self.listed(f"showId={show}"), [resale, order])
         for person in (self.ann, self.ben):
             self.assertEqual(person.tries("GET", f"orders/{order}/people"), "401 not_authorized")
+
+    def test_members_and_keys_see_an_orders_people_too(self):
+        team = Team(self, self.seller)
+        [ticket] = self.ann.book(team.owner.publish())
+        self.ann.transfer(ticket, self.ben)
+        for staff in (team.owner, team.add("box_office"), team.key("manager")):
+            people = self.people_of(ticket["orderId"], staff)
+            self.assertEqual([people["order"]["buyer"]["email"], people["holders"][0]["email"]],
+                             [self.ann.email, self.ben.email])
 
     def test_a_door_gets_the_names_of_its_own_show_until_they_are_erased(self):
         show, other = self.seller.publish(), self.seller.publish()

@@ -60,7 +60,7 @@ UNVERSIONED = {
         "confirmAddress blockAccount unblockAccount closeAccountAsOperator "
         "requestAddressChange changeAddress setLanguage requestSignInLink signInByLink "
         "addGuestOrders newSecondFactorSecret setSecondFactor removeSecondFactor "
-        "removeSecondFactorAsOperator",
+        "removeSecondFactorAsOperator addOperator removeOperator",
     "It is a read.":
         "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage previewGift "
         "searchAllOrders",

@@ -85,7 +85,7 @@ inline const std::vector<ModularLayer>& modular_layers() {
         {"customers",
          {"customers/"},
          {"admission", "sales", "allocation", "shows/show_summary.hpp", "shows/show_control.hpp",
-          "listings", "organisations", "accounts", "outbox"}},
+          "listings", "organisations", "accounts", "outbox", "identity"}},
         {"printing", {"mail/printing/"}, {"language"}},
         {"mail",
          {"mail/"},

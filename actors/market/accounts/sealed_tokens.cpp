@@ -2,6 +2,8 @@
 
 #include <openssl/crypto.h>
 
+#include <algorithm>
+#include <array>
 #include <charconv>
 
 #include "actors/market/core/sealing.hpp"
@@ -18,6 +20,9 @@ std::string purpose_key(std::string_view key, std::string_view purpose) {
 bool names_address(MailKind purpose) {
   return purpose == MailKind::change_address || purpose == MailKind::sign_in_link;
 }
+
+// A mailed sign-in link names no user, so these take that place.
+constexpr std::array<std::string_view, 3> operator_marks{"first operator", "operator", "recovery"};
 
 std::string token_prefix(TokenKind kind) { return {'u', static_cast<char>(kind), '_'}; }
 
@@ -71,6 +76,21 @@ std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpos
   };
   const bool is_read = names_address(purpose) ? unseal_link(link.new_address) : unseal_link();
   return is_read ? std::optional{link} : std::nullopt;
+}
+
+std::string operator_link_token(std::string_view key, OperatorLink kind, const std::string& address,
+                                TimeMs until) {
+  const UserId mark{std::string{operator_marks.at(static_cast<std::size_t>(kind))}};
+  // Like a mail's id, this names the link when it is used up.
+  const std::string name = mark.text + ' ' + std::to_string(until);
+  return link_token(key, MailKind::sign_in_link, {mark, to_hex(hmac_of(name, address)), address},
+                    until);
+}
+
+std::optional<OperatorLink> operator_link_in(const AccountLink& link) {
+  const auto* found = std::ranges::find(operator_marks, link.user.text);
+  if (found == operator_marks.end()) return std::nullopt;
+  return static_cast<OperatorLink>(found - operator_marks.begin());
 }
 
 std::string enrolment_token(std::string_view key, const UserId& user, const std::string& secret,

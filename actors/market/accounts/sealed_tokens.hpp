@@ -29,6 +29,17 @@ struct AccountLink {
 [[nodiscard]] std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpose,
                                                          std::string_view token, TimeMs now);
 
+// A sign-in link from the server's command line also makes its account an operator.
+enum class OperatorLink : std::uint8_t {
+  first,  // it works only while the shop has no operator
+  further,
+  recovery,  // it also removes the account's second factor
+};
+[[nodiscard]] std::string operator_link_token(std::string_view key, OperatorLink kind,
+                                              const std::string& address, TimeMs until);
+// nullopt for a sign-in link that was mailed.
+[[nodiscard]] std::optional<OperatorLink> operator_link_in(const AccountLink& link);
+
 // The secret of a second factor while the user sets it up.
 [[nodiscard]] std::string enrolment_token(std::string_view key, const UserId& user,
                                           const std::string& secret, TimeMs until);

@@ -17,6 +17,7 @@ struct ShopRules {
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
   bool counts_by_proof = false;        // see standing.hpp
   bool can_prove = false;              // the shop sends mail
+  bool is_venue = false;  // only operators found organisations; it implies sellers_need_approval
 
   [[nodiscard]] bool limits_holds() const {
     return unpaid_places_max != 0 || repeated_holds_max != 0;

@@ -49,6 +49,14 @@ Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
   co_return known();
 }
 
+Task<ShopIdentity::State> IdentityService::current(Invocation call) {
+  if (!all_nodes_read_release_0_4()) co_return ShopIdentity::State{};
+  const auto identity = co_await attempt(read_aggregate<ShopIdentity>(door_, {}, call.deadline()));
+  if (identity) co_return *identity->state;
+  if (is(identity.error(), Rejection::not_found)) co_return ShopIdentity::State{};
+  co_return tl::unexpected{identity.error()};
+}
+
 Task<IdentityService::Shared> IdentityService::remember(Invocation call,
                                                         Seen<ShopIdentity> identity) {
   std::unique_lock lock{mutex_};

@@ -23,6 +23,8 @@ class IdentityService {
   // It may miss a change through another node for lag_ms_max. While the identity cannot be read,
   // this gives what the node saw last, so that its shard does not hold up every page and mail.
   Task<Shared> brand(Invocation call);
+  // Linearizable, unlike brand().
+  Task<ShopIdentity::State> current(Invocation call);
   Task<Shared> change(Invocation call, ShopIdentity::Command command);
   // Empty bytes remove the part.
   Task<Shared> set_file(Invocation call, ShopPart part, std::string bytes);

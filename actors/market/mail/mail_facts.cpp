@@ -72,6 +72,7 @@ OrderNow order_now(const Order::State& order) {
   now.is_called_off = order.is_called_off;
   now.is_lost = order.is_lost.has_value();
   now.is_at_counter = order.counter() != nullptr;
+  now.repays_reseller = order.resale && !order.resale->by_payout;
   now.has_new_codes = order.guest && order.guest->link_at > order.ended_at;
   now.is_returned_twice = std::ranges::any_of(order.payments, [&](const Order::Payment& each) {
     return claimed_back(each) > order.total().minor;

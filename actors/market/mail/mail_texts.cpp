@@ -509,10 +509,9 @@ class Letter {
         token_url("/auth/link") +
         line("It works once, until {until}. If you did not ask for it, ignore this mail.");
     if (request_.about.empty())
-      return {say("Your sign-in link"),
-              line("Open this link to sign in and find your tickets. If you are about to order, "
-                   "open it on the same device:") +
-                  end};
+      return {say("Your sign-in link"), line("Open this link to sign in. If you are in the middle "
+                                             "of something, open it on the same device:") +
+                                            end};
     const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
     return {say("Confirm your free tickets: {title}"),
             line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
@@ -558,6 +557,12 @@ class Letter {
         return line("Your organisation's payout settings at Stripe were opened.");
       case invoice_details_changed:
         return line("Your organisation's invoice details were changed.");
+      case second_factor_required:
+        return line(
+            "Your organisation now requires a second factor. If you have none, set one up in your "
+            "account:");
+      case ownership_begun:
+        return line("You are now an owner of this organisation.");
       case second_factor_optional:
         break;
     }
@@ -575,10 +580,14 @@ class Letter {
     if (notice.what == OwnerNotice::What::ownership_ended)
       return {subject, news + line("If you did not expect this, contact the shop, which can give "
                                    "the organisation back.")};
+    if (notice.what == OwnerNotice::What::second_factor_required)
+      return {subject, news + url("/account")};
+    const std::string page = url("/organisation?organisation=" + notice.seller.text);
+    if (notice.what == OwnerNotice::What::ownership_begun) return {subject, news + page};
     return {subject, news +
                          line("If you did not expect this, undo it and choose a new password. The "
                               "organisation's log shows who did it:") +
-                         url("/organisation?organisation=" + notice.seller.text)};
+                         page};
   }
 
   const MailRequest& request_;
@@ -610,9 +619,10 @@ MailText Letter::text() const {
               token_url("/auth/address") +
               line("It works once, until {until}. If you did not ask for it, ignore this mail.")};
     case MailKind::address_notice:
-      return {say("Your e-mail address is being changed"),
-              line("Somebody with your password has asked to give your account another address.") +
-                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
+      return {
+          say("Your e-mail address is being changed"),
+          line("Somebody who is signed in to your account has asked to give it another address.") +
+              line("If this was not you, choose a new password now:") + url("/auth/forgot")};
     case MailKind::confirmation:
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
@@ -627,7 +637,10 @@ MailText Letter::text() const {
       return {say("Sold: {title}"),
               line("You sold {count, plural, one {# ticket} other {# tickets}} for \"{name}\" at "
                    "{amount}.") +
-                  link(sales_page())};
+                  (details_.order.repays_reseller
+                       ? line("That amount goes back to the card that paid for the ticket.") +
+                             link("/my-tickets")
+                       : link(sales_page()))};
     case MailKind::refund:
       return refund();
     case MailKind::refund_returned:
@@ -769,6 +782,12 @@ MailText Letter::text() const {
               line("The e-mail address of your order for \"{name}\" was changed. The codes and the "
                    "link in earlier mail no longer work.") +
                   number_line() + line("If you did not ask for this, contact the shop.")};
+    case MailKind::health_failed:
+      return {say("The shop has a problem: {text}", request_.about),
+              single_line(request_.title, reason_characters_max) + "\n\n" +
+                  line("The operator's page shows the whole health list, and so does `usher "
+                       "doctor` on the server:") +
+                  url("/operator")};
     case MailKind::transfer_sent:
       break;
   }

@@ -37,6 +37,7 @@ struct OrderNow {
   Money withheld = {};           // from the proceeds of a resale
   bool is_charged_back = false;  // wholly or in part
   bool is_at_counter = false;
+  bool repays_reseller = false;  // it is a resale, whose price is refunded to the reseller's card
 };
 
 struct MailDetails {

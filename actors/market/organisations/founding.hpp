@@ -19,7 +19,8 @@ Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
                                              Organisation::Command command);
 // Every one with a record of which the user is a member, newest first.
 Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user);
-// The caller becomes its owner. It can be repeated.
+// The caller becomes its owner. It can be repeated. In a venue's shop the caller must also be an
+// operator, and it is approved at once.
 Task<Seen<Organisation>> found_organisation(Invocation call, UserId seller, std::string name);
 // The first name of the caller's own organisation creates its record.
 Task<Seen<Organisation>> name_organisation(Invocation call, UserId seller, std::string name);

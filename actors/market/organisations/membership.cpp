@@ -101,10 +101,18 @@ Task<Principal> holder_of_api_key(Invocation call, std::string token) {
   co_return rejected_as(Rejection::not_owner);
 }
 
+tl::unexpected<Refusal> not_the_venue() {
+  return rejected_as(Rejection::seller_not_approved, phrase("This shop sells only its own shows"));
+}
+
 Task<> require_approval(Invocation call, UserId seller, std::string organizer) {
   // Nobody can be approved until the whole cluster knows organisations.
   if (!call.market.rules.sellers_need_approval || !all_nodes_read_release_0_4()) co_return {};
   const auto record = co_await membership::record_of(call, std::move(seller));
+  if (call.market.rules.is_venue) {
+    if (record && record->standing.is_approved) co_return {};
+    co_return not_the_venue();
+  }
   if (!record)
     co_return rejected_as(Rejection::seller_not_approved,
                           phrase("Give your organisation a name, so that the shop can approve it"));

@@ -32,8 +32,9 @@ Task<Principal> authorise(Invocation call, Action action, UserId seller);
 Task<Principal> holder_of_api_key(Invocation call, std::string token);
 
 // With ShopRules::sellers_need_approval, rejected as seller_not_approved unless the operator has
-// approved the seller, and `organizer` is empty or the approved name.
+// approved the seller, and `organizer` is empty or the approved name. A venue may name any.
 Task<> require_approval(Invocation call, UserId seller, std::string organizer);
+[[nodiscard]] tl::unexpected<Refusal> not_the_venue();
 // Empty if the seller has no name.
 Task<std::string> name_of_seller(Invocation call, UserId seller);
 

@@ -31,6 +31,25 @@ std::optional<OwnerNotice> notice_of(const Organisation::State& before,
   return OwnerNotice{seller, known ? What::role_changed : What::joined, set->member.role};
 }
 
+// A new owner learns of it, and so does every member whom a new rule may lock out.
+void tell_members(MailBatch& mail, const Organisation::State& before,
+                  const Organisation::State& after) {
+  using What = OwnerNotice::What;
+  for (const Organisation::Member& member : after.members) {
+    const auto tell = [&](What what) {
+      mail.add({.kind = MailKind::organisation_notice,
+                .to = member.user,
+                .title = after.name,
+                .notice = OwnerNotice{after.seller, what}});
+    };
+    const Organisation::Member* known = before.member(member.user);
+    if (member.role == MemberRole::owner && (!known || known->role != MemberRole::owner))
+      tell(What::ownership_begun);
+    if (after.needs_second_factor && !before.needs_second_factor)
+      tell(What::second_factor_required);
+  }
+}
+
 void tell_owners(MailBatch& mail, const Organisation::State& before,
                  const std::vector<Organisation::Event>& events, const Organisation::State& after) {
   for (const Organisation::Member& owner : before.members) {
@@ -76,8 +95,9 @@ void Hosted<Organisation>::attach(const AttachContext& context, const Organisati
                 .about = invited->invitation.id.hex(),
                 .title = after.name,
                 .until = invited->invitation.until});
-  if (before && !after.standing.is_dissolved)
-    owner_notices::tell_owners(mail, *before, events, after);
+  if (!before || after.standing.is_dissolved) return;
+  owner_notices::tell_owners(mail, *before, events, after);
+  owner_notices::tell_members(mail, *before, after);
 }
 
 void Hosted<Organisation>::explain(Refusal& refusal, const Organisation::State*,

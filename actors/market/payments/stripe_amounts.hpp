@@ -12,6 +12,12 @@ namespace usher {
 [[nodiscard]] AmountLimits stripe_limits(const Currency& currency);
 [[nodiscard]] bool has_stripe_minimum(const Currency& currency);
 
+// An amount that every account can charge, for checks.
+[[nodiscard]] inline Money trial_amount(const Currency& currency) {
+  constexpr std::int64_t times_the_minimum = 20;
+  const AmountLimits limits = stripe_limits(currency);
+  return Money{(times_the_minimum * limits.min.minor / limits.step + 1) * limits.step};
+}
 // What stands in a request or an answer for an amount within the limits.
 [[nodiscard]] std::int64_t stripe_amount(Money amount, const Currency& currency);
 // The inverse; nullopt if the amount is out of range or not a whole number of our unit.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "actors/market/core/sealing.hpp"
 #include "actors/market/payments/stripe_json.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
@@ -74,6 +75,8 @@ tl::expected<void, std::string> verify_signature(std::string_view header, std::s
     return Invalid{"The time in Stripe-Signature is outside payments.webhook_tolerance"};
   return {};
 }
+
+std::string probe_mark(std::string_view key) { return to_hex(hmac_of(key, "webhook probe")); }
 
 tl::expected<WebhookHint, std::string> parse_event(std::string_view body) {
   using Invalid = tl::unexpected<std::string>;

@@ -18,6 +18,10 @@ namespace usher::stripe {
     std::string_view header, std::string_view body, const std::vector<std::string>& secrets,
     TimeMs now, DurationMs tolerance_ms);
 
+// The health list has Stripe send an event with this in its metadata. Only the shop and Stripe know
+// it, so if such an event is refused, the fault is the shop's. `key` is JWT_KEY.
+[[nodiscard]] std::string probe_mark(std::string_view key);
+
 struct WebhookHint {
   SyncTopic topic = SyncTopic::payment;
   std::string reference = {};  // for PaymentService::locate; empty: the event needs no action

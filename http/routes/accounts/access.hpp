@@ -44,6 +44,9 @@ RouteTask<> require_credentials(Context& context, const Request& request, const 
 [[nodiscard]] JsonDocument as_credentials(const JsonValue& body, std::string_view field);
 void write_account_fields(JsonWriter& json, const Account::State& account);
 
+// It comes before the action, so that nothing happens unrecorded.
+Task<Seen<AuditEntry>> record_audit(Context& context, const Request& request, AuditAction action,
+                                    std::string target, std::string reason);
 // Records an operator's action with the request's `reason`; otherwise 400, 401 or 503.
 RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
                                   std::string target);

@@ -68,6 +68,10 @@ Reply complete_change(Context& context, const Request& request, const JsonValue&
   const bool is_done = account && account->state.email == link->new_address;
   if (!account || (!is_done && link->password_mark != link_for(account->state).password_mark))
     co_return link_is_invalid();
+  if (!account->state.has_password() && !has_session_of(context, request, account->state))
+    co_return error_response(401, code::not_authorized,
+                             phrase("This account has no password. Sign in with its present "
+                                    "address, and then open this link again"));
   co_await require_credentials(context, request, body, "password", *account);
   if (is_done || account->state.blocked) co_return begin_session(context, 200, account->state);
   const TimeMs began = context.steady_now();

@@ -10,6 +10,7 @@
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/recovery.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/json.hpp"
@@ -17,6 +18,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/accounts/operators.hpp"
 #include "http/routes/accounts/users.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
@@ -124,11 +126,16 @@ Reply complete_link(Context& context, const Request& request, const JsonValue& b
   if (!link || !can_name_account(link->new_address)) co_return link_is_invalid();
   const auto known = co_await attempt(account_by_address(context, link->new_address));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
+  const auto operator_link = operator_link_in(*link);
+  if (operator_link == OperatorLink::first) {
+    const auto shop = co_await context.market.identity.current(context.call_by({}));
+    if (shop.operators) co_return link_is_invalid();
+  }
   AccountRow account;
   if (known) {
     if (known->state.blocked) co_return account_blocked();
     const bool takes_over = co_await takes_account_over(context, request, body, *known);
-    co_await require_code(context, body, *known);
+    if (operator_link != OperatorLink::recovery) co_await require_code(context, body, *known);
     co_await use_up(context, request, *link);
     const auto proved = co_await attempt(learning_session_version(
         context, known->state.user, prove_account(context.call_by({}), *known, takes_over)));
@@ -140,6 +147,8 @@ Reply complete_link(Context& context, const Request& request, const JsonValue& b
     co_await use_up(context, request, *link);
     account = co_await open_passwordless(context, request, link->new_address);
   }
+  if (operator_link)
+    account = co_await follow_operator_link(context, request, *operator_link, account);
   // If this fails, the page of the account's tickets asks again.
   const auto orders = co_await attempt(open_orders_of(context, account));
   Response response = private_json(200, json_of([&](JsonWriter& json) {
@@ -147,6 +156,7 @@ Reply complete_link(Context& context, const Request& request, const JsonValue& b
                                          .field("email", account.state.email)
                                          .field("id", account.state.user.text);
                                      write_orders(json, orders.value_or(std::vector<OrderId>{}));
+                                     if (operator_link) json.field("operator", true);
                                      json.end_object();
                                    }));
   set_session_cookie(context, response, account.state, context.market.now());

@@ -6,6 +6,7 @@
 
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -17,6 +18,7 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/audience/found_order.hpp"
+#include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace order_table_routes {
@@ -158,9 +160,15 @@ Reply get_people(Context& context, const Request& request, const SaleAccess& sal
   if (!sale.viewer.is_seller) co_return not_authorized();
   co_await audit_operator(context, request, AuditAction::view_order, sale.id.hex());
   const OrderRow order{sale.id, sale.order.version, *sale.order.state};
-  const bool knows_people =
-      sale.caller.is_operator ||
-      (order.state.show && may(sale.caller, Action::view_sale, order.state.show->seller));
+  bool knows_people = sale.caller.is_operator;
+  if (!knows_people && order.state.show) {
+    const UserId& seller = order.state.show->seller;
+    const auto allowed =
+        co_await attempt(authorise(context.call_by(sale.caller), Action::view_sale, seller));
+    if (!allowed && std::holds_alternative<Failure>(allowed.error().why))
+      co_return problem(allowed.error());
+    knows_people = allowed.has_value();
+  }
   std::vector<TicketRow> tickets;
   std::set<UserId> people;
   if (knows_people) {

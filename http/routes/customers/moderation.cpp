@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <set>
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/audience/order_search.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
@@ -45,15 +47,6 @@ tl::expected<Action, Response> read_action(const Context& context, const Request
   return Action{*body, *std::move(reason)};
 }
 
-// Called before the action, so that nothing happens unrecorded.
-Task<Seen<AuditEntry>> record(Context& context, const Request& request, AuditAction action,
-                              std::string target, std::string reason) {
-  AuditEntry::Command command = AuditEntry::Record{
-      {action, std::move(target), std::move(reason), request.client, context.market.now()}};
-  return context.market.audit.ask(AuditId{context.market.ids.new_ticket_id().bytes()},
-                                  std::move(command), context.ask_options());
-}
-
 // POST /api/admin/lookups {query, reason}  ->  200 | 400 | 401 | 404
 // The query is an order id, a user id or an address. A body keeps it out of access logs.
 Reply look_up(Context& context, const Request& request, const Action& action) {
@@ -83,7 +76,7 @@ Reply look_up(Context& context, const Request& request, const Action& action) {
   }
   const auto viewing = is_order ? AuditAction::view_order : AuditAction::view_account;
   const std::string target = is_order ? id->hex() : account->state.user.text;
-  co_await record(context, request, viewing, target, action.reason);
+  co_await record_audit(context, request, viewing, target, action.reason);
 
   AccountDocument document{std::nullopt, std::move(holdings)};
   if (account) document.account = account->state;
@@ -123,7 +116,7 @@ Reply set_blocked(bool blocked, Context& context, const Request& request, const 
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed && (blocked || !account.state.blocked)) co_return not_found();
   const auto ruling = blocked ? AuditAction::block : AuditAction::unblock;
-  co_await record(context, request, ruling, account.state.user.text, action.reason);
+  co_await record_audit(context, request, ruling, account.state.user.text, action.reason);
   const auto change = blocked ? Account::Change::block : Account::Change::unblock;
   const auto updated = co_await update_account(context, account, change);
   if (account.state.closed) co_return account_response(*updated.state);
@@ -144,8 +137,8 @@ Reply close(Context& context, const Request& request, const Action& action) {
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return account_response(account.state);
-  co_await record(context, request, AuditAction::close_account, account.state.user.text,
-                  action.reason);
+  co_await record_audit(context, request, AuditAction::close_account, account.state.user.text,
+                        action.reason);
   const auto closed = co_await close_as(context, Principal::the_operator(), account);
   co_return account_response(*closed.state);
 }
@@ -160,12 +153,12 @@ Reply take_down(Context& context, const Request& request, const Action& action,
     const Refusal stale{Rejection::stale_version, ticket.version, {}};
     co_return problem(stale);
   }
-  co_await record(context, request, AuditAction::take_down, id.hex(), action.reason);
+  co_await record_audit(context, request, AuditAction::take_down, id.hex(), action.reason);
   co_await context.market.admission.take_down(id, context.deadline());
   co_return no_content();
 }
 
-void write_audit_row(JsonWriter& json, const AuditRow& row) {
+void write_audit_row(JsonWriter& json, const AuditRow& row, const Addresses& addresses) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
       names = {"view_order",
                "view_account",
@@ -190,28 +183,50 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
                "change_identity",
                "remove_second_factor",
                "give_back_organisation",
-               "by_member"};
+               "by_member",
+               "add_operator",
+               "remove_operator"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
+  if (const auto& by = row.state.by) {
+    json.field("operatorId", by->text);
+    if (addresses.contains(*by)) json.field("operatorEmail", addresses.at(*by));
+  }
   json.field("client", row.state.client).end_object();
 }
 
 // GET /api/admin/audit?limit&after  ->  200 | 400 | 401
 Reply list_audit(Context& context, const Request& request, const Paging& paging) {
   const auto page = co_await page_from(context.market.audit.list(paging.wanted));
-  co_return paging.response(request, page, write_audit_row);
+  std::set<UserId> operators;
+  for (const AuditRow& row : page.rows)
+    if (row.state.by) operators.insert(*row.state.by);
+  const auto addresses = co_await addresses_of(context.call_by({}), operators);
+  const auto write = [&](JsonWriter& json, const AuditRow& row) {
+    write_audit_row(json, row, addresses);
+  };
+  co_return paging.response(request, page, write);
 }
 
 }  // namespace
 }  // namespace moderation_routes
+
+Task<Seen<AuditEntry>> record_audit(Context& context, const Request& request, AuditAction action,
+                                    std::string target, std::string reason) {
+  AuditEntry::State entry{action, std::move(target), std::move(reason), request.client,
+                          context.market.now()};
+  if (!request.verified_as.empty()) entry.by = UserId{request.verified_as};
+  return context.market.audit.ask(AuditId{context.market.ids.new_ticket_id().bytes()},
+                                  AuditEntry::Record{std::move(entry)}, context.ask_options());
+}
 
 RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
                                   std::string target) {
   const auto given = co_await moderation_routes::read_action(context, request);
   if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
     co_return tl::unexpected{problem(awaits_upgrade().value())};
-  co_await moderation_routes::record(context, request, action, std::move(target), given.reason);
+  co_await record_audit(context, request, action, std::move(target), given.reason);
   co_return {};
 }
 
@@ -220,7 +235,7 @@ RouteTask<> audit_operator(Context& context, const Request& request, AuditAction
   if (!is_operator(context.options.auth, request) || !all_nodes_read_release_0_4()) co_return {};
   const auto given = moderation_routes::read_action(context, request);
   const std::string reason = given ? given->reason : "";
-  co_await moderation_routes::record(context, request, action, std::move(target), reason);
+  co_await record_audit(context, request, action, std::move(target), reason);
   co_return {};
 }
 

@@ -1,6 +1,7 @@
 // Viewing, downloading and closing one's own account: /api/users/me.
 #include <utility>
 
+#include "actors/market/identity/identity_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -16,9 +17,11 @@ namespace own_account_routes {
 namespace {
 
 // GET /api/users/me  ->  200 | 401
-Reply view(Context&, const Request&, const AccountRow& account) {
+Reply view(Context& context, const Request&, const AccountRow& account) {
+  const auto brand = co_await context.market.identity.brand(context.call_by({}));
   auto text = json_of([&](JsonWriter& json) {
     write_account_fields(json.begin_object(), account.state);
+    if (brand->identity.has_operator(account.state.user)) json.field("operator", true);
     json.end_object();
   });
   co_return private_json(200, std::move(text));

@@ -45,7 +45,8 @@ Reply found(bool is_replay, Context& context, const Request& request,
   const auto name = co_await read_name(asked.body, "name");
   const auto claimed = co_await attempt_of(context, request);
   const UserId seller{OrganisationId{claimed.id}.hex()};
-  const Invocation call = context.call_by(asked.user);
+  Invocation call = context.call_by(asked.user);
+  call.caller.is_operator = !request.verified_as.empty();
   auto asking =
       is_replay ? read_organisation(call, seller) : found_organisation(call, seller, name);
   const auto founded = co_await std::move(asking);

@@ -77,7 +77,8 @@ RouteTask<> write_date(Context& context, JsonWriter& json, ShowRow row, bool wit
     const auto visit = co_await attempt(context.market.rooms.visit(
         context.call_by(state.seller), show.id, WaitingRoom::Action::check, {}, unjudged));
     if (visit && visit->room) {
-      json.key("queue").begin_object().field("waiting", visit->room->waiting);
+      json.key("queue").begin_object().field(
+          "waiting", visit->room->waiting + visit->room->all_on_standby.value_or(0));
       json.field("shopping", visit->room->shopping).end_object();
     }
   }

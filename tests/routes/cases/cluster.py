@@ -15,6 +15,9 @@ def get_cluster(shop):
     return Call(shop.clustered, OPERATOR, wanted={"nodes": [...] * 3})
 
 
+get_nodes = get_cluster
+
+
 def explain_request(shop):
     return Call(shop.clustered, OPERATOR, args=("x" * 4000,), wanted={"lines": []})
 

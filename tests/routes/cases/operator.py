@@ -34,6 +34,29 @@ def unblock_account(shop):
     return call
 
 
+def add_operator(shop):
+    for each in shop.admin("GET", "operators").json:
+        shop.admin("DELETE", f"operators/{each['id']}", 204, reason="Room")
+    user = shop.user()
+    shop.node.post("/api/users/confirmation/complete", {"token": shop.token(user, "Confirm")},
+                   user.session, 200)
+    return Call(shop, OPERATOR, 204, body={"email": user.email, "reason": REASON},
+                other={"email": user.email, "reason": "Another"}, address=user.email,
+                read=shop.reader("/api/admin/operators", OPERATOR), wanted=[{"id": user.id}])
+
+
+def list_operators(shop):
+    added = add_operator(shop)
+    shop.admin("POST", "operators", 204, **added.body)
+    return Call(shop, OPERATOR, wanted=added.wanted)
+
+
+def remove_operator(shop):
+    [operator] = list_operators(shop).wanted
+    return Call(shop, OPERATOR, 204, (operator["id"],), **WITH_REASON,
+                read=shop.reader("/api/admin/operators", OPERATOR), wanted=lambda rows: not rows)
+
+
 def take_down_ticket(shop):
     ticket = shop.listing(shop.seller)
     return Call(shop, OPERATOR, 204, (ticket,), **WITH_REASON, resource=f"/api/tickets/{ticket}",

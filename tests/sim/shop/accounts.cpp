@@ -4,6 +4,7 @@
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/closing.hpp"
+#include "actors/market/customers/operators.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -83,6 +84,27 @@ Story use_a_code_twice(Shop& shop) {
   co_await try_it(shop, user, use, accepted);
   shop.expect(accepted <= 1, "accounts", "a code of " + user.text + " was accepted twice");
   if (accepted == 1) shop.count("second factor used");
+  co_return Done{};
+}
+
+// Two links for the first operator are opened at once. The shop never has more than one from them.
+Story open_first_operator_links(Shop& shop) {
+  const auto open_link = [](Shop& in, UserId user) -> Story {
+    co_await attempt(in.client.call(user, add_operator, user, true));
+    co_return Done{};
+  };
+  const UserId one = shop.any_person().id, other = shop.any_person().id;
+  co_await shop.client.both(open_link(shop, one), open_link(shop, other));
+  const auto operators = co_await attempt(shop.client.call(the_operator, operator_accounts));
+  if (!operators || operators->empty()) co_return Done{};
+  shop.expect(operators->size() == 1, "accounts", "there are two first operators");
+  const Account::State& first = operators->front().state;
+  const auto admitted = co_await attempt(shop.client.call(first.user, require_operator, first));
+  shop.expect(
+      !admitted || (first.is_active() && first.second_factor), "accounts",
+      first.user.text + " acts as an operator although blocked, closed or without a factor");
+  shop.count("operator added");
+  co_await attempt(shop.client.call(the_operator, remove_operator, first.user));
   co_return Done{};
 }
 

@@ -17,6 +17,7 @@ Story block_somebody(Shop& shop);  // until later, or until unblock()
 Story unblock(Shop& shop, Person& person);
 Story change_an_address(Shop& shop);
 Story use_a_code_twice(Shop& shop);
+Story open_first_operator_links(Shop& shop);
 Story close_an_account(Shop& shop);
 
 // ---- sellers.cpp

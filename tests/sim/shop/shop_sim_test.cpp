@@ -30,7 +30,7 @@ const std::vector<std::string> counted_cases{
     "show edited", "prices changed", "mail show_changed", "called off",
     "cancelled before its release", "cancelled after its release", "blocked", "account closed",
     "production changed", "picture", "seat held", "member removed", "role_forbids",
-    "second factor used", "order found by its address",
+    "second factor used", "operator added", "order found by its address",
     // codes, the box office, invoices and messages
     "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
     "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",

@@ -42,8 +42,10 @@ enum class AuditAction : std::uint8_t {
   remove_second_factor,  // this and the rest need cluster version 14
   give_back_organisation,
   by_member,  // see MemberAction
+  add_operator,
+  remove_operator,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::by_member; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::remove_operator; }
 
 // An entry of an organisation's own log.
 struct MemberAction {
@@ -65,6 +67,7 @@ struct AuditEntry {
     std::string client;  // the operator's network address
     TimeMs at = 0;
     AddedField<MemberAction, 14> member = {};
+    AddedField<UserId, 14> by = {};  // the operator's account; empty for the token
     bool operator==(const State&) const = default;
   };
   struct Record {

@@ -1,4 +1,4 @@
-// How the shop presents itself. The operator sets it, and pages, mail and tickets carry it.
+// How the shop presents itself, and who operates it. Pages, mail and tickets carry the former.
 #pragma once
 
 #include <cstddef>
@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/rejection.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -54,6 +56,8 @@ struct ShopFile {
 struct ShopIdentity {
   using Key = Id<struct ShopIdentityTag>;
 
+  static constexpr std::size_t operators_max = 20;
+
   // Each field may be empty.
   struct Details {
     std::string name = {};
@@ -69,8 +73,10 @@ struct ShopIdentity {
   };
   struct State {
     Details details = {};
-    std::vector<File> files = {};  // by part
+    std::vector<File> files = {};                        // by part
+    AddedField<std::vector<UserId>, 14> operators = {};  // oldest first; never an empty list
     bool operator==(const State&) const = default;
+    [[nodiscard]] bool has_operator(const UserId& user) const;
     [[nodiscard]] std::optional<ShopFileId> file(ShopPart part) const;
   };
 
@@ -85,11 +91,22 @@ struct ShopIdentity {
     std::optional<ShopFileId> id;
     bool operator==(const SetFile&) const = default;
   };
+  struct AddOperator {  // beyond operators_max: organisation_limit
+    static constexpr std::uint16_t since = 14;
+    UserId user;
+    bool must_be_first = false;  // otherwise already_exists
+    bool operator==(const AddOperator&) const = default;
+  };
+  struct RemoveOperator {
+    static constexpr std::uint16_t since = 14;
+    UserId user;
+    bool operator==(const RemoveOperator&) const = default;
+  };
   struct Changed {
     State identity;
     bool operator==(const Changed&) const = default;
   };
-  using Command = std::variant<SetDetails, SetFile>;
+  using Command = std::variant<SetDetails, SetFile, AddOperator, RemoveOperator>;
   using Event = std::variant<Changed>;
   using Effect = std::monostate;
   using Decision = Decided<Event, Effect>;

@@ -52,7 +52,8 @@ std::string_view name_of(MailKind kind) {
                                 "second_factor_removed",
                                 "organisation_notice",
                                 "tickets_redirected",
-                                "sign_in_link"};
+                                "sign_in_link",
+                                "health_failed"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -73,8 +73,9 @@ enum class MailKind : std::uint8_t {
   // These two go to the mail's own address.
   tickets_redirected,  // to a guest's former address: order id, title
   sign_in_link,        // until, language; for a free order also its id, title and answer_by
+  health_failed,  // to an operator's own address: about (the item's name), title (its whole text)
 };
-constexpr MailKind last_of(MailKind) { return MailKind::sign_in_link; }
+constexpr MailKind last_of(MailKind) { return MailKind::health_failed; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -82,7 +83,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::sign_in_link; }
   return kind == MailKind::reset_password || kind == MailKind::password_changed ||
          kind == MailKind::waiting_list_offer || kind == MailKind::change_address ||
          kind == MailKind::address_notice || kind == MailKind::second_factor_set ||
-         kind == MailKind::second_factor_removed;
+         kind == MailKind::second_factor_removed || kind == MailKind::health_failed;
 }
 
 // A seller can cause it for many people at once, so it must not hold up a buyer's tickets.
@@ -135,6 +136,8 @@ struct OwnerNotice {
     payouts_opened,
     invoice_details_changed,
     second_factor_optional,
+    second_factor_required,  // it goes to every member
+    ownership_begun,         // of the recipient
   };
   UserId seller;
   What what = What::invited;
@@ -142,7 +145,7 @@ struct OwnerNotice {
   bool operator==(const OwnerNotice&) const = default;
 };
 constexpr OwnerNotice::What last_of(OwnerNotice::What) {
-  return OwnerNotice::What::second_factor_optional;
+  return OwnerNotice::What::ownership_begun;
 }
 
 struct MailRequest {

@@ -72,7 +72,10 @@ Org::Decision handle(const Org::State& org, const Org::Found& found, TimeMs) {
 Org::Decision handle(const Org::State& org, const Org::Rename& rename, TimeMs now) {
   if (const auto why = why_not_managed(org, rename.by)) return reject(*why);
   if (rename.name == org.name) return unchanged();
-  return Change{org, now}.record(Org::Renamed{rename.name}).finish();
+  Change change{org, now};
+  change.record(Org::Renamed{rename.name});
+  if (rename.keeps_approval) change.record(Org::StandingChanged{org.standing});
+  return change.finish();
 }
 
 Org::Decision handle(const Org::State& org, const Org::Invite& invite, TimeMs now) {

@@ -82,6 +82,7 @@ struct Organisation {
   struct Rename {
     UserId by;
     std::string name;
+    AddedField<bool, 14> keeps_approval = {};  // true or empty
     bool operator==(const Rename&) const = default;
   };
   struct Invite {  // replaces an open invitation to the same address

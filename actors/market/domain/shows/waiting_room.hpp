@@ -75,6 +75,7 @@ struct WaitingRoom {
     std::uint64_t shopping = 0;
     // True or empty: the visitor's pool has its share of the line, so the visitor waits outside it.
     AddedField<bool, 14> is_on_standby = {};
+    AddedField<std::uint64_t, 14> all_on_standby = {};  // they are not in `waiting`; never 0
     bool operator==(const State&) const = default;
   };
 };

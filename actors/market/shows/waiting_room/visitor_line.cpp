@@ -141,14 +141,14 @@ void VisitorLine::move(Visitor& visitor, Stage stage) {
   if (visitor.place.stage == Stage::waiting) waiting_.erase(rank);
   if (visitor.place.stage == Stage::shopping) --shopping_;
   if (pool && is_active()) --pool->active;
-  if (pool) pool->standby.erase(rank);
+  if (pool) on_standby_ -= pool->standby.erase(rank);
 
   visitor.place.stage = stage;
   visitor.is_on_standby = stage == Stage::waiting && pool && !has_place(*pool);
   if (stage == Stage::waiting && !visitor.is_on_standby) waiting_.insert(rank);
   if (stage == Stage::shopping) ++shopping_;
   if (pool && is_active()) ++pool->active;
-  if (pool && visitor.is_on_standby) pool->standby.insert(rank);
+  if (pool && visitor.is_on_standby && pool->standby.insert(rank).second) ++on_standby_;
 }
 
 void VisitorLine::schedule(Visitor& visitor, TimeMs due) {
@@ -191,6 +191,7 @@ WaitingRoom::State VisitorLine::reply_to(const Visitor& visitor, const Rules& ru
                                          TimeMs now) const {
   WaitingRoom::State reply{visitor.place, 0, 0, poll_ms_min, waiting_.size(), shopping_};
   if (visitor.is_on_standby) reply.is_on_standby = true;
+  if (on_standby_ > 0) reply.all_on_standby = on_standby_;
   if (visitor.place.stage != Stage::waiting) return reply;
   if (now < rules.opens_at) {
     reply.wait_ms = rules.opens_at - now;

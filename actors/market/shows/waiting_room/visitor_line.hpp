@@ -83,6 +83,7 @@ class VisitorLine {
   RankedSet waiting_;
   std::set<std::pair<TimeMs, std::uint64_t>> timers_;  // one per visitor
   std::uint64_t shopping_ = 0;
+  std::uint64_t on_standby_ = 0;
   std::uint64_t last_arrival_ = 0;
   std::int64_t paced_until_us_ = 0;
   DurationMs mean_stay_ms_ = 120'000;  // from admission to order; a guess until measured

@@ -1,0 +1,108 @@
+// The accounts that operate the shop: /api/admin/operators.
+#include "http/routes/accounts/operators.hpp"
+
+#include <utility>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/customers/operators.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/office_forms.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/inputs.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace operator_routes {
+namespace {
+
+// GET /api/admin/operators  ->  200 | 401 | 503
+Reply list(Context& context, const Request&) {
+  const auto accounts = co_await operator_accounts(context.call_by({}));
+  const auto write = [](JsonWriter& json, const AccountRow& account) {
+    write_account_fields(json.begin_object(), account.state);
+    json.end_object();
+  };
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(accounts, write); }));
+}
+
+// POST /api/admin/operators {email, reason}  ->  204 | 400 | 401 | 403 | 409 | 503
+// Anybody can sign up with another person's address, so the address must be proved.
+Reply add(Context& context, const Request& request, const JsonValue& body) {
+  co_await require_recent_operator(context, request);
+  const auto email = co_await read_email(body);
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  const auto account = co_await attempt(account_by_address(context, email));
+  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  if (!account || !account->state.is_active() ||
+      (context.options.sends_mail() && !account->state.is_proved))
+    co_return field_error(
+        code::unknown_account,
+        phrase("No account has confirmed this address. Ask its owner to sign in with a link first"),
+        "email");
+  const UserId user = account->state.user;
+  co_await refuse_unless_audited(context, request, AuditAction::add_operator, user.text);
+  co_await add_operator(context.call_by({}), user, /*must_be_first=*/false);
+  co_return no_content();
+}
+
+// DELETE /api/admin/operators/:id {reason}  ->  204 | 400 | 401 | 403 | 404 | 503
+Reply remove(Context& context, const Request& request) {
+  co_await require_recent_operator(context, request);
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  const UserId user{std::string{request.path_param("id")}};
+  if (!OrderId::parse(user.text)) co_return not_found();
+  co_await refuse_unless_audited(context, request, AuditAction::remove_operator, user.text);
+  co_await remove_operator(context.call_by({}), user);
+  co_return no_content();
+}
+
+}  // namespace
+}  // namespace operator_routes
+
+RouteTask<> admit_operator(Context& context, const Request& request) {
+  if (request.headers.joined(role_header) != "operator")
+    co_return tl::unexpected{
+        error_response(400, code::invalid_parameter, phrase("Usher-Role must be \"operator\""))};
+  const auto account = co_await own_account(context, request);
+  co_await require_operator(context.call_by({}), account.state);
+  request.verified_as = account.state.user.text;
+  co_return {};
+}
+
+tl::expected<void, Response> require_recent_operator(const Context& context,
+                                                     const Request& request) {
+  const DurationMs age_ms_max = context.options.recent_sign_in_ms;
+  if (age_ms_max == 0 || request.verified_as.empty()) return {};
+  return require_recent_sign_in(context, request, age_ms_max);
+}
+
+RouteTask<AccountRow> follow_operator_link(Context& context, const Request& request,
+                                           OperatorLink link, AccountRow account) {
+  const UserId user = account.state.user;
+  const std::string reason = "A link from the server's command line";
+  co_await record_audit(context, request, AuditAction::add_operator, user.text, reason);
+  const auto added =
+      co_await attempt(add_operator(context.call_by({}), user, link == OperatorLink::first));
+  if (!added)
+    co_return tl::unexpected{is(added.error(), Rejection::already_exists) ? link_is_invalid()
+                                                                          : problem(added.error())};
+  if (link != OperatorLink::recovery || !account.state.second_factor) co_return account;
+  co_await record_audit(context, request, AuditAction::remove_second_factor, user.text, reason);
+  const Account::Command remove = Account::SetSecondFactor{account.state.session_version, {}};
+  const auto changed = co_await learning_session_version(
+      context, user, context.market.accounts.ask(account.id, remove, context.ask_options()));
+  account.version = changed.version;
+  account.state = *changed.state;
+  co_return account;
+}
+
+void add_operator_routes(Routes& routes) {
+  routes.on("GET", "/api/admin/operators", {operator_routes::list, operator_only})
+      .on("POST", "/api/admin/operators", {operator_routes::add, operator_only, json_body})
+      .on("DELETE", "/api/admin/operators/:id", {operator_routes::remove, operator_only});
+}
+
+}  // namespace usher::http
