@@ -99,7 +99,7 @@ usher_layer(usher_api_page FILES http/views/api_page*.cpp LINK usher_front dep_c
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_cmark dep_zlib dep_zxcvbn)
-usher_layer(usher_commands FOLDERS cli cli/cluster server
+usher_layer(usher_commands FOLDERS cli cli/cluster cli/setup server
             LINK usher_http usher_actors usher_links usher_config usher_log dep_cli dep_httplib dep_cctz
                  usher_mailer)
 target_compile_definitions(usher_commands PRIVATE USHER_VERSION="${PROJECT_VERSION}")
@@ -127,6 +127,7 @@ usher_units(usher_commands "server=^server/" "cold=.")
 usher_optimise(-O1 usher_commands usher_service usher_mailer)
 usher_optimise(-Og usher_config usher_api_page)
 include(cmake/catalogues.cmake)
+include(cmake/templates.cmake)
 include(cmake/api_description.cmake)
 
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)

@@ -3,7 +3,7 @@
 #   docker compose kill node-2         the shop goes on
 #   docker compose start node-2        and has it back
 #   docker compose down --volumes      ends it, and removes what was sold
-# docs/operating/deployment.md says what else to try, and what it takes to run one for strangers.
+# docs/operating/platforms.md says what else to try, and how to run a live shop.
 
 x-node: &node
   image: usher

@@ -10,6 +10,7 @@
 #include "base/host_port.hpp"
 #include "base/text.hpp"
 #include "cli/commands.hpp"
+#include "cli/setup/setup.hpp"
 #include "config/formats.hpp"
 #include "config/settings.hpp"
 #include "config/units.hpp"
@@ -347,12 +348,6 @@ CLI::Option* take_chain(CLI::App* command, std::string& chain) {
   return command->add_option("--chain", chain, "Chain of the archive, from `usher archive check`")
       ->option_text("NAME [the newest]")
       ->check(is_named);
-}
-
-void add_doctor(CommandSet& all) {
-  auto [doctor, node] = all.add<std::string>(
-      &all.app(), "doctor", "Try a running shop's services, and say what is wrong", print_health);
-  take_node(doctor, node, running_node);
 }
 
 void add_archive(CommandSet& all) {
@@ -709,6 +704,7 @@ CommandSet::CommandSet()
   app_->set_version_flag("-V,--version", version_text, "Print the version and exit");
   app_->set_help_flag("-h,--help", "Print this help and exit");
   app_->footer("Run `usher COMMAND --help` for a command's options. See also: man usher.");
+  add_setup_commands(*this);
   add_serve(*this);
   add_verify(*this);
   add_export(*this);
@@ -719,7 +715,6 @@ CommandSet::CommandSet()
   add_remove_backup(*this, backup);
   add_restore(*this);
   add_archive(*this);
-  add_doctor(*this);
   add_payments(*this);
   add_settle(*this);
   add_tokens(*this);

@@ -126,9 +126,6 @@ int remove_backup(const std::filesystem::path& backups, std::uint32_t number);
 int restore(const std::filesystem::path& backups, const std::filesystem::path& data,
             std::optional<std::uint32_t> number);
 
-// Exits with 1 if an item of the node's health list has failed.
-int print_health(const std::string& node);
-
 struct ArchiveChoice {
   std::string url;
   std::string chain;    // empty: the one that was written last

@@ -55,6 +55,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION web)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)  # from the program itself, so that none is forgotten
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
     "ca-certificates, tzdata, fonts-noto-core, fonts-symbola, fonts-wqy-microhei, libvips-tools")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS caddy)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
     "${PROJECT_SOURCE_DIR}/deploy/debian/conffiles;${PROJECT_SOURCE_DIR}/deploy/debian/postinst;${PROJECT_SOURCE_DIR}/deploy/debian/prerm;${PROJECT_SOURCE_DIR}/deploy/debian/postrm")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

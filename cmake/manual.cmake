@@ -22,7 +22,7 @@ foreach(part IN LISTS parts)
 endforeach()
 package(bench/ bench/ GLOB README.md results/lab/hot-throughput.svg)
 package(config/ "" GLOB *.toml)
-package(deploy/ examples/ GLOB_RECURSE *.conf *.json *.toml *.yaml *.yml)
+package(deploy/ examples/ GLOB_RECURSE Caddyfile *.conf *.json *.toml *.yaml *.yml)
 set(installed_docs/README.md index.md)  # README.md is the repository's
 
 # Sets `link` to the installed form of a link in PAGE. A broken link stays as it is, for the tests

@@ -2,8 +2,7 @@
 #   docker build -f deploy/Dockerfile -t usher .        (or podman)
 #   docker run -p 127.0.0.1:3000:3000 -v usher-data:/var/lib/usher \
 #     -v usher-backups:/var/lib/usher.backups usher
-# For strangers: mount settings over /etc/usher/usher.toml, pass JWT_KEY and STRIPE_KEY with
-# --env-file, and add `serve --config ... --production` (docs/operating/operations.md).
+# For a live shop, see `usher init --compose` in docs/operating/platforms.md.
 #
 # The image installs the Debian package, whose dependencies are read from the program itself: no
 # list of libraries here can be out of date.
@@ -38,10 +37,10 @@ RUN cmake --preset release -DUSHER_TESTS=OFF -DUSHER_BENCH=OFF \
 FROM debian:12-slim
 COPY --from=build /usher/build/package/*.deb /tmp/
 RUN apt-get update \
- && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/*.deb \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/*.deb caddy \
  && rm -rf /var/lib/apt/lists/* /tmp/*.deb \
  && useradd --system --home-dir /var/lib/usher --create-home usher \
- && install -d -o usher -g usher -m 700 /var/lib/usher.backups
+ && install -d -o usher -g usher -m 700 /var/lib/usher.backups /var/lib/usher.archive
 COPY config/usher.toml /etc/usher/usher.toml
 WORKDIR /usr/share/usher
 USER usher

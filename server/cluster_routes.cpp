@@ -7,6 +7,7 @@
 #include "http/front/errors.hpp"
 #include "http/requests/auth.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/inputs.hpp"
 #include "service/cluster_routes.hpp"
 
 namespace usher::cli {
@@ -21,6 +22,8 @@ std::optional<Slot> slot_in_id(std::string_view text) {
 }
 
 http::Reply if_allowed(http::Context& context, const Request& request, const ClusterRoute& route) {
+  if (!request.verified_as.empty() || request.headers.find(http::remote_header))
+    co_return http::not_authorized();
   if (route.is_operators_alone && !http::is_operator(context.options.auth, request))
     co_return http::not_authorized();
   co_await http::caller_of(context, request, Scope::cluster);
@@ -35,13 +38,21 @@ void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Contex
   const ClusterRouteOptions options{context->options.ask_deadline_ms, slot_in_id,
                                     "the id of a ticket"};
   // These must work when a key's shard has no quorum, and each names the state that it wants.
-  for (const ClusterRoute& route : cluster_routes(part, runtime, options))
+  for (const ClusterRoute& route : cluster_routes(part, runtime, options)) {
+    // The operator's page shows the nodes from anywhere.
+    if (route.path == "/api/admin/cluster")
+      routes.on("GET", "/api/admin/nodes",
+                {[route](http::Context&, const Request& request) {
+                   return http::reply_of(route.handler, request);
+                 },
+                 http::operator_only});
     routes.on(
         route.method, route.path,
         [route](http::Context& shared, const Request& request) {
           return if_allowed(shared, request, route);
         },
         http::harmless_repeats);
+  }
 }
 
 }  // namespace usher::cli

@@ -1,4 +1,5 @@
-// A node's health list: its rules, and the latest results of its probes. It logs what goes wrong.
+// A node's health list: its rules, and the latest results of its probes. It logs what changes, and
+// mails a failure to the operators.
 #pragma once
 
 #include <asio/thread_pool.hpp>
@@ -6,9 +7,10 @@
 #include <chrono>
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 
-#include "base/clock.hpp"
+#include "actors/market/market.hpp"
 #include "server/service_probes.hpp"
 
 namespace usher::cli {
@@ -16,9 +18,11 @@ namespace usher::cli {
 class Health {
  public:
   static constexpr int fresh_lists_max = 2;  // that wait or run; a further one is refused
+  static constexpr std::chrono::seconds event_wait_max{8};
+  static constexpr std::chrono::minutes failure_recheck{1};  // unless health.every is shorter
 
   // The references must outlive this object. `figures` is called from any thread.
-  Health(const Config& config, const Secrets& secrets, const Clock& clock,
+  Health(const Config& config, const Secrets& secrets, Market& market,
          http::CollectFigures figures);
   ~Health() { stop(); }
   Health(const Health&) = delete;
@@ -35,15 +39,21 @@ class Health {
   using Steady = std::chrono::steady_clock;
 
   [[nodiscard]] http::HealthList present() const;
-  void log_changes(const http::HealthList& list);
+  void run(bool is_thorough, const Callback<http::HealthList>& done);
+  [[nodiscard]] http::HealthList probe(bool is_thorough);
+  [[nodiscard]] double figure(std::string_view name) const;
+  [[nodiscard]] http::HealthItem look_at_operators() const;
+  void report(const http::HealthItem& item);
 
   const Config& config_;
   const Secrets& secrets_;
-  const Clock& clock_;
+  const std::chrono::milliseconds every_;
+  const Invocation call_;
   const http::CollectFigures figures_;
   ServiceProbes probes_;
-  Steady::time_point next_round_;
-  std::map<std::string, http::HealthItem::Status> logged_;  // only the worker uses it
+  std::atomic<Steady::time_point> next_round_;
+  std::map<std::string, http::HealthItem::Status> logged_;  // only the worker uses these two
+  std::set<std::string> mailed_;
   std::atomic<int> fresh_lists_{0};
   mutable std::mutex mutex_;  // guards probed_
   http::HealthList probed_;

@@ -59,6 +59,9 @@ Item webhook(const Shop& shop) {
     return {"webhook", failed,
             "Stripe's events are refused, so disputes and some payments are noticed late.",
             "Register the webhook at Stripe, and set STRIPE_WEBHOOK_SECRET."};
+  if (shop.value("usher_payment_webhook_failing") > 0)
+    return {"webhook", failed, "This node refuses the events that Stripe sends.",
+            "Set STRIPE_WEBHOOK_SECRET to the endpoint's signing secret, and check the clock."};
   const std::int64_t accepted = shop.whole("usher_payment_webhooks_total"),
                      refused = shop.whole("usher_payment_webhooks_rejected_total");
   const std::string counts =
@@ -66,9 +69,9 @@ Item webhook(const Shop& shop) {
       std::to_string(refused) + " refused.";
   if (accepted > 0) return {"webhook", ok, counts};
   return {"webhook", warning, counts,
-          refused > 0
-              ? "Check that STRIPE_WEBHOOK_SECRET is the endpoint's signing secret."
-              : "Only an event can prove STRIPE_WEBHOOK_SECRET, so look again after a purchase."};
+          refused > 0 ? "Check that STRIPE_WEBHOOK_SECRET is the endpoint's signing secret."
+                      : "No event has arrived here yet. In a cluster, another node may have got "
+                        "it. Otherwise see the webhook's deliveries in Stripe's dashboard."};
 }
 
 Item currency(const Shop& shop) {
@@ -87,9 +90,6 @@ Item mail_settings(const Shop& shop) {
   if (config.mail.from == MailSettings{}.from)
     return {"mail_settings", shop.serious(),
             "Mail has no sender of your own, so most servers refuse it.", "Set mail.from."};
-  if (config.server.public_url.empty())
-    return {"mail_settings", shop.serious(), "Links in mail lead to this node's local address.",
-            "Set server.public_url."};
   return {"mail_settings", ok, "Mail is sent from " + config.mail.from + "."};
 }
 
@@ -103,6 +103,14 @@ Item signing_keys(const Shop& shop) {
     return {"signing_keys", warning, "Whoever gets a backup can forge tickets.",
             "Set USHER_DATA_KEY, and encrypt the signing keys: docs/reference/tickets.md."};
   return {"signing_keys", ok, "The keys that sign tickets are readable, and are stored encrypted."};
+}
+
+Item operator_token(const Shop& shop) {
+  if (shop.secrets.operator_token)
+    return {"operator_token", ok, "Commands on the server can reach this node."};
+  return {"operator_token", warning,
+          "Commands such as `usher backup --node` cannot reach this node.",
+          "Set USHER_OPERATOR_TOKEN."};
 }
 
 Item copies(const Shop& shop) {
@@ -185,8 +193,9 @@ http::HealthList judge_health(const Config& config, const Secrets& secrets,
   namespace rules = health_rules;
   const rules::Shop shop{config, secrets, figures, now / 1'000};
   http::HealthList list;
-  for (const auto rule : {rules::card_form, rules::currency, rules::mail_settings,
-                          rules::signing_keys, rules::copies, rules::disk, rules::money})
+  for (const auto rule :
+       {rules::card_form, rules::currency, rules::mail_settings, rules::signing_keys,
+        rules::operator_token, rules::copies, rules::disk, rules::money})
     list.push_back(rule(shop));
   if (config.payments.uses_stripe()) list.push_back(rules::webhook(shop));
   if (config.mail.is_on()) list.push_back(rules::outbox(shop));

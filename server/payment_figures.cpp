@@ -24,6 +24,9 @@ void add_payment_figures(std::vector<http::Figure>& figures, PaymentGateway& gat
           routes.webhooks);
   counter("usher_payment_webhooks_rejected_total", "Events with an invalid signature or body",
           routes.webhooks_rejected);
+  gauge("usher_payment_webhook_failing",
+        "1 if this node has refused an event that the health list had Stripe send",
+        routes.has_wrong_secret ? 1 : 0);
   counter("usher_payments_limited_total", "Payments refused after too many declines",
           market.payments_limited);
   gauge("usher_reconcile_differences",

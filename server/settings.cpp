@@ -60,10 +60,12 @@ MarketOptions runtime_options(const Config& config) {
                    .shows_per_account_max = config.shows.per_account_max,
                    .transfer_needs_confirmation =
                        config.tickets.transfer_needs_confirmation && config.mail.is_on(),
-                   .sellers_need_approval = config.accounts.sellers_need_approval,
+                   .sellers_need_approval =
+                       config.accounts.sellers_need_approval || config.accounts.single_venue,
                    .guest_places_max = config.orders.guest_places_max,
                    .counts_by_proof = config.rate.count_by_proof,
-                   .can_prove = config.mail.is_on()};
+                   .can_prove = config.mail.is_on(),
+                   .is_venue = config.accounts.single_venue};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
@@ -265,7 +267,8 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.second_factor_keys = secrets.data_keys;
   options.second_factor_keys.push_back(options.auth.key);
   options.recent_sign_in_ms = config.accounts.recent_sign_in_ms;
-  options.sellers_need_approval = config.accounts.sellers_need_approval;
+  options.is_venue = config.accounts.single_venue;
+  options.sellers_need_approval = config.accounts.sellers_need_approval || options.is_venue;
   options.payment_methods = payment_methods(config.payments.methods);
   options.refuses_unconfirmed_recipients =
       config.tickets.transfer_needs_confirmation && !config.mail.is_on();

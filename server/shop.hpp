@@ -112,7 +112,7 @@ class Shop {
   std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
-  Health health_{parts_.config, parts_.secrets, parts_.clock, [this] { return figures(); }};
+  Health health_{parts_.config, parts_.secrets, node_.market(), [this] { return figures(); }};
 };
 
 }  // namespace usher::cli

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
+#include "cli/setup/setup.hpp"
 #include "service/process/output.hpp"
 
 namespace usher::cli {
