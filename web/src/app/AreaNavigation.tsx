@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Fragment, type ReactNode, useId, useState } from 'react';
 import { Button } from '@/components/Button';
 import sidebar from '@/components/Sidebar.module.css';
+import { useVenues } from '@/lib/organisations';
 import { Link, useLocation } from '@/lib/router';
 import { useSeller } from '@/lib/seller';
 import css from './AreaNavigation.module.css';
@@ -26,7 +27,10 @@ export function AreaNavigation({ routes, area, switcher }: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const isMenu = location.path.endsWith('/manage'); // such a page has its own sidebar
   const close = (): void => setOpen(false);
-  const places = placesIn(routes, area).filter(({ needs }) => !needs || may(needs));
+  const isStranger = useVenues()?.length === 0 && area === 'organiser';
+  const places = isStranger
+    ? []
+    : placesIn(routes, area).filter(({ needs }) => !needs || may(needs));
   return (
     <nav className={css.area} aria-label={name} data-open={isOpen} data-menu={isMenu}>
       <div className={css.head}>

@@ -1,8 +1,10 @@
 // The buyer's navigation.
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
+import type { ReactNode } from 'react';
+import { useVenues } from '@/lib/organisations';
 import { Link, useLocation } from '@/lib/router';
-import { useCurrentUser } from '@/lib/session';
+import { useConfig, useCurrentUser } from '@/lib/session';
 import { SellingIcon } from './Icons';
 import { isAt, placesIn, type Route } from './routes';
 import css from './Shell.module.css';
@@ -20,15 +22,26 @@ function Places({ routes }: { routes: Route[] }) {
     ));
 }
 
+function OfficeLink({ to, label }: { to: string; label: string }): ReactNode {
+  return (
+    <Link to={to} className={css.sell}>
+      <SellingIcon />
+      <span>{label}</span>
+    </Link>
+  );
+}
+
+function StaffLink({ to }: { to: string }): ReactNode {
+  return useVenues()?.length ? <OfficeLink to={to} label={t`Back office`} /> : null;
+}
+
 /** It stands in the header, and on a phone at the thumb. Its last link is the way into the organiser's area. */
 export function BuyerNavigation({ routes }: { routes: Route[] }) {
+  const office = placesIn(routes, 'organiser')[0]?.href ?? '/';
   return (
     <nav className={css.nav} aria-label={t`Main`}>
       <Places routes={routes} />
-      <Link to={placesIn(routes, 'organiser')[0]?.href ?? '/'} className={css.sell}>
-        <SellingIcon />
-        <span>{t`Sell`}</span>
-      </Link>
+      {useConfig().singleVenue ? <StaffLink to={office} /> : <OfficeLink to={office} label={t`Sell`} />}
     </nav>
   );
 }

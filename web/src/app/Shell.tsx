@@ -4,6 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { leave } from '@/features/accounts/api';
+import { useAccount } from '@/lib/account';
 import { announce, onAnnounce } from '@/lib/announce';
 import { isTransient } from '@/lib/api';
 import { useLiveState } from '@/lib/liveState';
@@ -151,9 +152,21 @@ function Announcer() {
   );
 }
 
+function ControlRoomLink(): ReactNode {
+  return (
+    <p>
+      <Link to="/operator">{t`Control room`}</Link>
+    </p>
+  );
+}
+
+function OperatorsLink(): ReactNode {
+  return useAccount()?.operator && <ControlRoomLink />;
+}
+
 function Footer() {
   const { email, phone, versions, sendsMail } = useShop();
-  const { gateway } = useConfig();
+  const { gateway, singleVenue } = useConfig();
   return (
     <footer className={css.footer}>
       <div className={css.inner}>
@@ -167,9 +180,7 @@ function Footer() {
         <p>
           <Link to="/account">{t`Your account`}</Link>
         </p>
-        <p>
-          <Link to="/operator">{t`Control room`}</Link>
-        </p>
+        {singleVenue ? <OperatorsLink /> : <ControlRoomLink />}
         <LanguageChoice />
       </div>
     </footer>

@@ -1,7 +1,7 @@
 // The tabs of the control room. They share one path, so that the page stays mounted and its charts keep their samples.
 import type { Place } from './routes';
 
-const labels = { orders: 'Orders', support: 'Support', money: 'Money', mail: 'Mail', identity: 'Identity', events: 'Events', engine: 'Engine' };
+const labels = { orders: 'Orders', support: 'Support', money: 'Money', mail: 'Mail', identity: 'Identity', operators: 'Operators', events: 'Events', engine: 'Engine' };
 
 export type OperatorTab = keyof typeof labels;
 

@@ -409,6 +409,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/operators": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The accounts that are operators, oldest first. */
+        get: operations["listOperators"];
+        put?: never;
+        /** Make an account with a confirmed address an operator. */
+        post: operations["addOperator"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/operators/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** End an account's rights as an operator. */
+        delete: operations["removeOperator"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/accounts/{id}/second-factor": {
         parameters: {
             query?: never;
@@ -3855,6 +3890,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/nodes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** As GET /api/admin/cluster, for an operator's account and from any machine. */
+        get: operations["getNodes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/cluster": {
         parameters: {
             query?: never;
@@ -4438,7 +4490,7 @@ export interface components {
          *     - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
          *     - `role_forbids`: The member's or the API key's role does not allow this.
          *     - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
-         *     - `organisation_limit`: A limit of organisations, members, invitations or API keys is reached.
+         *     - `organisation_limit`: A limit of organisations, members, invitations, API keys or operators is reached.
          *     - `last_owner`: The organisation would be left without its owner.
          *     - `seller_not_approved`: The operator has not approved the seller, or not under this name.
          *     - `too_many_payments`: Too many payments for this order were declined.
@@ -4498,6 +4550,8 @@ export interface components {
         };
         OpenedOrders: {
             orderIds: components["schemas"]["Id"][];
+            /** @description Present if the link has made the account an operator. */
+            operator?: boolean;
         };
         User: {
             email: string;
@@ -4514,6 +4568,8 @@ export interface components {
             proved?: boolean;
             /** @description Present if it has no password. */
             passwordless?: boolean;
+            /** @description Present in an operator's GET /api/users/me. */
+            operator?: boolean;
             secondFactor?: {
                 /** @description How many are unused. */
                 recoveryCodes: number;
@@ -4549,11 +4605,15 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity" | "remove_second_factor" | "give_back_organisation";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity" | "remove_second_factor" | "give_back_organisation" | "add_operator" | "remove_operator";
             target: string;
             reason: string;
             /** @description The operator's network address. */
             client: string;
+            /** @description The operator's account. Absent for the token and the command line. */
+            operatorId?: string;
+            /** @description Its present address. Absent once it is closed. */
+            operatorEmail?: string;
         };
         HealthItem: {
             name: string;
@@ -4574,7 +4634,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected and sign_in_link. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and health_failed. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -6471,6 +6531,8 @@ export interface components {
             gateway: "sandbox" | "stripe_intents" | "stripe";
             /** @description Present if sellers are paid through payout accounts. */
             connect?: boolean;
+            /** @description Present if the shop sells only the shows of one venue. */
+            singleVenue?: boolean;
             /** @description Present if the operator has to approve sellers. */
             sellersNeedApproval?: boolean;
             /** @description Present with `connect`. 100 is 1%. */
@@ -7997,6 +8059,117 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listOperators: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description At most 20. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    addOperator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "email": "ann@example.com",
+                 *       "reason": "Covers the holidays"
+                 *     }
+                 */
+                "application/json": {
+                    email: string;
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description It can act as an operator once it has a second factor. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeOperator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Has left the theatre"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Removed. Its next request as an operator is refused. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -15686,6 +15859,29 @@ export interface operations {
             409: components["responses"]["AwaitsReconciliation"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getNodes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The responding node's view of the cluster. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Cluster"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
             default: components["responses"]["Refused"];
         };
     };

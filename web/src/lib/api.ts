@@ -77,6 +77,11 @@ export interface Options {
   signal?: AbortSignal;
 }
 
+/** In place of the operator token: the signed-in account acts as an operator. */
+export const as_operator = 'own account';
+
+export const authorization = (bearer: string): [name: string, value: string] => (bearer === as_operator ? ['Usher-Role', 'operator'] : ['Authorization', `Bearer ${bearer}`]);
+
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
 const answer_ms_max = 30_000;
@@ -126,7 +131,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   if (options.organisation) headers.set('Usher-Organisation', options.organisation);
   if (options.visitor) headers.set('Usher-Visitor-Token', options.visitor);
   const bearer = options.bearer ?? (isPrivate && guestToken());
-  if (bearer) headers.set('Authorization', `Bearer ${bearer}`);
+  if (bearer) headers.set(...authorization(bearer));
 
   const init: RequestInit = { method, headers };
   if (options.body !== undefined) init.body = JSON.stringify(options.body);

@@ -5,7 +5,7 @@ import { send } from './api';
 import { keys } from './keys';
 import type { Organisation } from './schema';
 import { choiceOf, chooseSeller, updateChoice, useSeller } from './seller';
-import { useCurrentUser } from './session';
+import { useConfig, useCurrentUser } from './session';
 
 // Below the session's key, so the list is read again after a 401 and when the window gets the focus.
 export const organisations_key = [...keys.session, 'organisations'];
@@ -35,6 +35,13 @@ export function useOrganisations(): UseQueryResult<Organisation[]> {
     enabled: userId !== undefined,
     staleTime: 0,
   });
+}
+
+/** In a venue's own shop: the organisations that the user can sell for. Undefined while that is not known, and in other shops. */
+export function useVenues(): Organisation[] | undefined {
+  const { singleVenue } = useConfig();
+  const { data } = useOrganisations();
+  return singleVenue ? data?.filter(({ approved }) => approved) : undefined;
 }
 
 /** Switches to an organisation that the user has just founded or joined. */

@@ -23,7 +23,7 @@ function controlRoom(told: string[] = [], cluster?: object, gauges: Gauges = {})
         'id: 2fd5e6ba.AEAABAVQAAAlAFF\nevent: order:created\ndata: {"id":"65a1f0c2b3d4e5f60718293c"}\n\n';
       return new Response(body, { headers });
     }
-    if (input === '/api/admin/cluster') return cluster ? Response.json(cluster) : Response.json({ errors: [{ message: 'Not Found' }] }, { status: 404 });
+    if (input === '/api/admin/nodes') return cluster ? Response.json(cluster) : Response.json({ errors: [{ message: 'Not Found' }] }, { status: 404 });
     if (input.startsWith('/api/subscriptions/')) {
       if (init?.method === 'GET') return Response.json([letter]);
       told.push(`${input} ${init?.body as string}`);
@@ -66,7 +66,15 @@ async function enterEvents(told?: string[], gauges?: Gauges) {
 
 test('a wrong token stays outside', async () => {
   await enter('guess');
-  expect(await screen.findByText('The node does not accept this token.')).toBeInTheDocument();
+  expect(await screen.findByText(/^The node does not accept this token/)).toBeInTheDocument();
+});
+
+test('a proxy’s refusal is not blamed on the token', async () => {
+  const { user } = controlRoom();
+  await user.type(await screen.findByLabelText('Operator token'), token);
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response('<h1>403 Forbidden</h1>', { status: 403 })));
+  await user.click(screen.getByRole('button', { name: 'Open' }));
+  expect(await screen.findByText(/^A proxy in front of the shop refuses/)).toBeInTheDocument();
 });
 
 test('charts show what happens per second, from running totals', async () => {
@@ -172,7 +180,7 @@ test.each([
 
 test('a token that no header can hold is a wrong one', async () => {
   await enter('сезам');
-  expect(await screen.findByText('The node does not accept this token.')).toBeInTheDocument();
+  expect(await screen.findByText(/^The node does not accept this token/)).toBeInTheDocument();
 });
 
 // Totals of one node were taken from those of another: an idle shop showed errors and sawteeth.

@@ -71,7 +71,7 @@ function Opened({ token, onInvalid }: { token: string; onInvalid: () => void }):
   const [hasPassword, setHasPassword] = useState(false);
   async function complete(values: object): Promise<void> {
     try {
-      const { id, email, orderIds } = await command<User & Schemas['OpenedOrders']>(
+      const { id, email, orderIds, operator } = await command<User & Schemas['OpenedOrders']>(
         'POST',
         '/api/users/link/complete',
         { body: { ...values, token }, idempotencyKey, actsFor: null },
@@ -79,11 +79,8 @@ function Opened({ token, onInvalid }: { token: string; onInvalid: () => void }):
       removeStored('session', token_name);
       becomes(client, { id, email });
       lookWhoItIs(client); // the same user now has a proved address
-      navigate(
-        takeReturnFromLink() ??
-          (orderIds.length === 1 ? `/orders/${orderIds.join()}` : '/my-tickets?linked'),
-        { replace: true },
-      );
+      const tickets = orderIds.length === 1 ? `/orders/${orderIds.join()}` : '/my-tickets?linked';
+      navigate(operator ? '/operator' : (takeReturnFromLink() ?? tickets), { replace: true });
       announce(t`Signed in as ${{ email }}`);
     } catch (error) {
       if (hasCode(error, 'account_has_password')) setHasPassword(true);
@@ -98,7 +95,7 @@ function Opened({ token, onInvalid }: { token: string; onInvalid: () => void }):
         lead={
           hasPassword
             ? t`This address already has an account with a password.`
-            : t`This confirms your address and opens your tickets.`
+            : t`This confirms your address and signs you in.`
         }
       />
       {hasPassword ? (

@@ -35,6 +35,8 @@ const audit_actions = {
   change_identity: 'Changed identity',
   remove_second_factor: 'Removed second factor',
   give_back_organisation: 'Gave organisation back',
+  add_operator: 'Added operator',
+  remove_operator: 'Removed operator',
   accept_opening: 'Instructed to end a review',
 };
 
@@ -139,8 +141,8 @@ export function Moderation({ token, children }: { token: string; children?: Reac
       <Section title="Audit log">
         {audit.data?.length === 0 && <p className="soft">No actions so far.</p>}
         <ul className={css.rows}>
-          {audit.data?.map(({ id, action, reason, target, at }) => (
-            <Row key={id} text={`${audit_actions[action]}: ${reason}`} details={[target, when(at)]} />
+          {audit.data?.map(({ id, action, reason, target, at, operatorEmail, operatorId }) => (
+            <Row key={id} text={`${audit_actions[action]}: ${reason}`} details={[operatorEmail ?? operatorId, target, when(at)]} />
           ))}
         </ul>
       </Section>

@@ -1,10 +1,14 @@
-// The operator's page: a token at the door, then what needs attention, and the chosen tab.
+// The operator's page: an operator's account or the token at the door, then what needs attention, and the chosen tab.
 import { type ReactNode, useState } from 'react';
-import { Button } from '@/components/Button';
+import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
+import { type Account, useAccount } from '@/lib/account';
+import { as_operator } from '@/lib/api';
+import { wayIn } from '@/lib/router';
+import { useCurrentUser } from '@/lib/session';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
 import { Health } from './Health';
 import { nodeOf, nodesOf, type Readings } from './samples';
@@ -16,6 +20,7 @@ const stored = 'usher:operator-token';
 
 interface Props {
   notices: (token: string) => ReactNode; // shown on every tab
+  secondFactor: (account: Account) => ReactNode; // sets one up
   children: (token: string, readings: Readings) => ReactNode;
 }
 
@@ -29,25 +34,51 @@ export function ControlRoom(props: Props) {
     removeStored('session', stored);
     setToken(null);
   };
-  return token === null ? <Door onEnter={enter} /> : <Board key={token} token={token} onLeave={leave} {...props} />;
+  const account = useAccount();
+  if (token !== null) return <Board key={token} token={token} onLeave={leave} {...props} />;
+  return account?.operator ? <OwnBoard account={account} {...props} /> : <Door account={account} onEnter={enter} />;
 }
 
-function Door({ onEnter }: { onEnter: (token: string) => void }) {
-  const [text, setText] = useState('');
+function OwnBoard({ account, ...props }: Props & { account: Account }): ReactNode {
+  // It stays until the operator goes on, because it shows the recovery codes only once.
+  const [isSettingUp, setSettingUp] = useState(!account.secondFactor);
+  if (!isSettingUp && account.secondFactor) return <Board token={as_operator} {...props} />;
   return (
     <div className={css.door}>
+      {!account.secondFactor && <Notice title="You are an operator of this shop">Set up a second factor to open the control room.</Notice>}
+      {props.secondFactor(account)}
+      {account.secondFactor && (
+        <Button look="primary" wide onClick={() => setSettingUp(false)}>
+          Open the control room
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function Door({ account, onEnter }: { account: Account | undefined; onEnter: (token: string) => void }) {
+  const [text, setText] = useState('');
+  const user = useCurrentUser();
+  return (
+    <div className={css.door}>
+      {user === null && (
+        <ButtonLink look="primary" to={wayIn()}>
+          Sign in as an operator
+        </ButtonLink>
+      )}
+      {account && <Notice title="This account is not an operator">An operator can add it. On the server, “usher operator link” does the same.</Notice>}
       <Panel>
         <Form label="Control room" error={null} onSubmit={() => text.trim() && onEnter(text.trim())}>
           <Field
             label="Operator token"
-            hint="The node’s USHER_OPERATOR_TOKEN. It is kept in this tab only."
+            hint="Instead of an account: the node’s USHER_OPERATOR_TOKEN. It is kept in this tab only."
             type="password"
             name="operator-token"
             autoComplete="off"
             value={text}
             onChange={(event) => setText(event.target.value)}
           />
-          <Button look="primary" type="submit" wide>
+          <Button type="submit" wide>
             Open
           </Button>
         </Form>
@@ -56,16 +87,17 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
   );
 }
 
-function Board({ token, notices, children, onLeave }: Props & { token: string; onLeave: () => void }) {
+function Board({ token, notices, children, onLeave }: Props & { token: string; onLeave?: () => void }) {
   const { state, samples: ofAll } = useStats(token);
   const [wanted, setWanted] = useState(0);
   const nodes = nodesOf(ofAll);
   const node = nodes.includes(wanted) ? wanted : nodes[0];
   const samples = ofAll.filter((sample) => nodeOf(sample) === node);
-  if (state === 'refused') {
+  if (state === 'refused' || state === 'blocked') {
+    const refusal = onLeave ? 'The node does not accept this token. Behind the supplied proxies, it works only on the server itself, so sign in with an operator’s account.' : 'This account is no longer an operator, or it is signed out.';
     return (
-      <Notice tone="bad" actions={<Button onClick={onLeave}>Try again</Button>}>
-        The node does not accept this token.
+      <Notice tone="bad" actions={onLeave && <Button onClick={onLeave}>Try again</Button>}>
+        {state === 'blocked' ? 'A proxy in front of the shop refuses /api/admin from this machine. Update its configuration to the one that comes with this release.' : refusal}
       </Notice>
     );
   }
@@ -78,9 +110,11 @@ function Board({ token, notices, children, onLeave }: Props & { token: string; o
       {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
       {latest && notices(token)}
       {latest && children(token, { samples, latest })}
-      <div>
-        <Button onClick={onLeave}>Lock</Button>
-      </div>
+      {onLeave && (
+        <div>
+          <Button onClick={onLeave}>Lock</Button>
+        </div>
+      )}
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
+import { authorization } from '@/lib/api';
 import { formatCount } from '@/lib/format';
 import type { LiveEvent, LiveState } from '@/lib/liveState';
 import type { Subject } from '@/lib/schema';
@@ -57,7 +58,7 @@ export function EventFeed({ token }: { token: string }) {
         else if (message.kind === 'state') setState(message.state);
         else if (message.kind === 'reset') clear();
       },
-      { headers: { Authorization: `Bearer ${token}` }, after: fromStart ? '0' : null },
+      { headers: Object.fromEntries([authorization(token)]), after: fromStart ? '0' : null },
     );
     return () => {
       cancelAnimationFrame(frame);

@@ -3,7 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
-import { send } from '@/lib/api';
+import { as_operator, send } from '@/lib/api';
 import type { Schemas } from '@/lib/schema';
 import css from './operator.module.css';
 
@@ -20,7 +20,7 @@ export function Health({ token }: { token: string }): ReactNode {
         fresh: true,
       })
     ).data;
-  const { data: items } = useQuery({
+  const { data } = useQuery({
     queryKey,
     queryFn: () => read(),
     refetchInterval: poll_ms,
@@ -30,7 +30,11 @@ export function Health({ token }: { token: string }): ReactNode {
     mutationFn: () => read('?fresh=true'),
     onSuccess: (found) => client.setQueryData(queryKey, found),
   });
-  if (!items) return null;
+  if (!data) return null;
+  // The node counts the operators only now and then, so it may not know this one yet.
+  const items = data.filter(
+    ({ name, status }) => name !== 'operators' || status === 'ok' || token !== as_operator,
+  );
   const count = (wanted: keyof typeof marks): number =>
     items.filter(({ status }) => status === wanted).length;
   return (

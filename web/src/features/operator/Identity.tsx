@@ -10,7 +10,7 @@ import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { Section } from '@/components/Page';
 import { TextArea } from '@/components/TextArea';
-import { command, send } from '@/lib/api';
+import { authorization, command, send } from '@/lib/api';
 import { keys } from '@/lib/keys';
 import { putFile } from '@/lib/putFile';
 import type { Schemas } from '@/lib/schema';
@@ -74,7 +74,7 @@ const removal = { question: 'Remove the logo?', consequence: 'Pages, mail and ne
 function Logo({ token }: { token: string }): ReactNode {
   const { logo } = useShop().versions;
   const path = '/api/admin/shop/logo';
-  const upload = useSaving((file: File) => putFile(path, file, { 'Content-Type': 'application/octet-stream', Authorization: `Bearer ${token}` }, () => undefined));
+  const upload = useSaving((file: File) => putFile(path, file, { 'Content-Type': 'application/octet-stream', ...Object.fromEntries([authorization(token)]) }, () => undefined));
   const remove = useSaving<void>(() => command('DELETE', path, { bearer: token, actsFor: null }));
   return (
     <Section title="Logo">

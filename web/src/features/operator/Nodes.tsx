@@ -28,7 +28,7 @@ function useElections(leaders: number[] | undefined): number {
 export function Nodes({ token, shown }: { token: string; shown: number | undefined }) {
   const { data } = useQuery({
     queryKey: ['cluster', token],
-    queryFn: async ({ signal }) => (await send<Cluster>('GET', '/api/admin/cluster', { bearer: token, fresh: true, patience_ms, signal })).data,
+    queryFn: async ({ signal }) => (await send<Cluster>('GET', '/api/admin/nodes', { bearer: token, fresh: true, patience_ms, signal })).data,
     refetchInterval: ({ state }) => !hasStatus(state.error, 404) && period_ms,
   });
   const elections = useElections(data?.leaders);

@@ -1,13 +1,13 @@
 // Asks the node for its figures every second, and keeps the last two minutes.
 import { useEffect, useState } from 'react';
-import { isTransient, send } from '@/lib/api';
+import { hasCode, hasStatus, isTransient, send } from '@/lib/api';
 import type { Stats } from '@/lib/schema';
 import { type Sample, samples_max } from './samples';
 
 const period_ms = 1_000;
 export const patience_ms = 3_000; // a node that hangs must not look as it did last
 
-export type StatsState = 'asking' | 'ok' | 'refused' | 'away';
+export type StatsState = 'asking' | 'ok' | 'refused' | 'blocked' | 'away';
 
 export function useStats(token: string): { state: StatsState; samples: Sample[] } {
   const [state, setState] = useState<StatsState>('asking');
@@ -24,7 +24,7 @@ export function useStats(token: string): { state: StatsState; samples: Sample[] 
       } catch (error) {
         if (stop.signal.aborted) return;
         // Asking again would not help, nor with a token that no header can hold.
-        if (!isTransient(error)) return setState('refused');
+        if (!isTransient(error)) return setState(hasStatus(error, 403) && !hasCode(error, 'second_factor_missing') ? 'blocked' : 'refused');
         setState('away');
       }
       if (!stop.signal.aborted) timer = setTimeout(() => void ask(), period_ms);

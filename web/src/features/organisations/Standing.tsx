@@ -18,7 +18,8 @@ type Values = Record<string, string>;
 export function Naming(): ReactNode {
   const { name, approved } = useSeller();
   const change = useChange();
-  const losesApproval = useConfig().sellersNeedApproval && approved && name !== '';
+  const { sellersNeedApproval, singleVenue } = useConfig();
+  const losesApproval = sellersNeedApproval && !singleVenue && approved && name !== '';
   const question = { question: t`Rename the organisation?`, consequence: t`The new name needs a new approval. Until then you cannot publish drafts or list tickets.`, yes: t`Yes, rename it`, no: t`Keep the name` };
   return (
     <Section title={name ? t`Rename` : t`Name your own organisation`}>

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { namesResource, useOrganisations } from '@/lib/organisations';
+import { namesResource, useOrganisations, useVenues } from '@/lib/organisations';
 import { navigate, useLocation } from '@/lib/router';
 import { chooseSeller, useSeller } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
@@ -13,9 +13,11 @@ export function Switcher(): ReactNode {
   const user = useCurrentUser();
   const seller = useSeller();
   const { path } = useLocation();
-  const listed = useOrganisations().data ?? [];
+  const venues = useVenues();
+  const { data } = useOrganisations();
+  const listed = venues ?? data ?? [];
   const all = listed.some(({ id }) => id === seller.id) ? listed : [...listed, seller];
-  if (!user || all.every(({ id }) => id === user.id)) return null;
+  if (!user || all.every(({ id }) => id === user.id) || (venues && venues.length < 2)) return null;
   const choose = (id: string): void => {
     // A page about one show or ticket, and whatever the query names, belong to the former organisation.
     navigate(namesResource(path) ? '/office' : path);

@@ -12,7 +12,7 @@ import { TicketPaper } from '@/components/TicketPaper';
 import { announce } from '@/lib/announce';
 import { hasStatus, isTransient } from '@/lib/api';
 import type { TicketSearch } from '@/lib/keys';
-import { useCurrentUser } from '@/lib/session';
+import { useConfig, useCurrentUser } from '@/lib/session';
 import { ticketListQuery } from './api';
 import type { ListedTicket } from './cache';
 import { occasionOf } from './occasionOf';
@@ -102,12 +102,13 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
 });
 
 function NothingFor({ search: { q }, onClear }: { search: TicketSearch; onClear: () => void }) {
+  const { singleVenue } = useConfig();
   return q ? (
     <Empty title={<Trans>Nothing matches “<bdi>{q}</bdi>”</Trans>} action={<Button onClick={onClear}>{t`Show all tickets`}</Button>}>
       {t`Try a shorter search. New tickets that match will show up by themselves.`}
     </Empty>
   ) : (
-    <Empty title={t`Nothing is for sale yet`} action={<ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>} />
+    <Empty title={t`Nothing is for sale yet`} action={!singleVenue && <ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>} />
   );
 }
 

@@ -1,16 +1,21 @@
 import type { ReactNode } from 'react';
 import { Page, PageHead } from '@/components/Page';
+import { SecondFactor } from '@/features/accounts/SecondFactor';
 import { OperatorHolds } from '@/features/holds/Holds';
 import { LedgerNotices, OperatorLedger } from '@/features/ledger/OperatorLedger';
 import { Moderation } from '@/features/moderation/Moderation';
+import { Operators } from '@/features/moderation/Operators';
 import { Organisations } from '@/features/moderation/Organisations';
 import { Outbox } from '@/features/moderation/Outbox';
+import { VenueStart } from '@/features/moderation/VenueStart';
 import { ControlRoom } from '@/features/operator/ControlRoom';
 import { Engine } from '@/features/operator/Engine';
 import { Events } from '@/features/operator/Events';
 import { Identity } from '@/features/operator/Identity';
 import type { Readings } from '@/features/operator/samples';
+import type { Account } from '@/lib/account';
 import { useLocation } from '@/lib/router';
+import { useConfig } from '@/lib/session';
 import { type OperatorTab, tabIn } from '../../operatorTabs';
 import { OperatorOrders } from './OperatorOrders';
 
@@ -28,16 +33,29 @@ const tabs: Record<OperatorTab, { lead: string; content: (token: string, reading
   money: { lead: 'The shop’s books, debts, disputes and payouts.', content: (token) => <OperatorLedger token={token} /> },
   mail: { lead: 'Mail that waits to be sent, and mail that has failed.', content: (token) => <Outbox token={token} /> },
   identity: { lead: 'How the shop appears on its pages, in its mail and on its tickets.', content: (token) => <Identity token={token} /> },
+  operators: { lead: 'Who can open this control room, and is mailed when the shop has a problem.', content: (token) => <Operators token={token} /> },
   events: { lead: 'What is committed, and who subscribes to it.', content: (token, { latest }) => <Events token={token} stats={latest.stats} /> },
   engine: { lead: 'What this node is doing, second by second.', content: (token, readings) => <Engine token={token} {...readings} /> },
 };
 
+const password = { name: 'password', label: 'Your password', type: 'password', autoComplete: 'current-password' };
+const secondFactor = (account: Account): ReactNode => <SecondFactor account={account} password={account.passwordless ? [] : [password]} />;
+
 export function OperatorPage() {
+  const { singleVenue } = useConfig();
+  const notices = (token: string): ReactNode => (
+    <>
+      {singleVenue && <VenueStart token={token} />}
+      <LedgerNotices token={token} />
+    </>
+  );
   const { lead, content } = tabs[tabIn(useLocation().search)];
   return (
     <Page title="Control room">
       <PageHead title="Control room" lead={lead} />
-      <ControlRoom notices={(token) => <LedgerNotices token={token} />}>{content}</ControlRoom>
+      <ControlRoom notices={notices} secondFactor={secondFactor}>
+        {content}
+      </ControlRoom>
     </Page>
   );
 }

@@ -28,7 +28,7 @@ export function OrganisationPage(): ReactNode {
 
 function Content(): ReactNode {
   const { name, role, approved, blocked, organisation, may } = useSeller();
-  const { sellersNeedApproval } = useConfig();
+  const { sellersNeedApproval, singleVenue } = useConfig();
   const isLockedOut = useLacksSecondFactor() || blocked;
   const list = useOrganisations();
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
@@ -37,11 +37,11 @@ function Content(): ReactNode {
     <>
       <PageHead title={name ? <bdi>{name}</bdi> : t`Organisation`} lead={lead} />
       <ApprovalNotice hasLink={false} />
-      {sellersNeedApproval && approved && !isLockedOut && <Notice tone="good" title={t`The shop has approved this organisation`} />}
+      {sellersNeedApproval && !singleVenue && approved && !isLockedOut && <Notice tone="good" title={t`The shop has approved this organisation`} />}
       {name && !isLockedOut && may('manage') && <TeamSections />}
       {!isLockedOut && may('own') && <Naming />}
       {organisation && <Leaving />}
-      <Founding />
+      {!singleVenue && <Founding />}
     </>
   );
 }

@@ -2,21 +2,34 @@
 import { t } from '@lingui/core/macro';
 import { useQueryClient } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
-import { Button } from '@/components/Button';
+import { Button, ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
-import { TicketSkeletons } from '@/components/Page';
+import { Empty, Page, PageHead, TicketSkeletons } from '@/components/Page';
 import { MissingSecondFactor, useLacksSecondFactor } from '@/features/organisations/Security';
+import { useAccount } from '@/lib/account';
 import { isolated } from '@/lib/format';
-import { namesResource, useSwitchTo } from '@/lib/organisations';
+import { namesResource, useOrganisations, useSwitchTo, useVenues } from '@/lib/organisations';
 import { useLocation } from '@/lib/router';
 import { updateChoice, useSeller } from '@/lib/seller';
-import { useCurrentUser } from '@/lib/session';
+import { useConfig, useCurrentUser } from '@/lib/session';
 
 export { Switcher } from '@/features/organisations/Switcher';
 export { AreaNavigation } from '../../AreaNavigation';
 
+const isStaffLink = (): boolean => window.location.hash.startsWith('#door_');
+
 // Without a required second factor, a member can still join, found or leave an organisation, and use a staff link.
-const isOpenToAll = (path: string): boolean => path === '/join' || path === '/organisation' || window.location.hash.startsWith('#door_');
+const isOpenToAll = (path: string): boolean => path === '/join' || path === '/organisation' || isStaffLink();
+
+function NotStaff(): ReactNode {
+  const action = useAccount()?.operator ? <ButtonLink to="/operator">{t`Control room`}</ButtonLink> : <ButtonLink to="/">{t`Back to the shop`}</ButtonLink>;
+  return (
+    <Page title={t`Back office`}>
+      <PageHead title={t`Back office`} />
+      <Empty title={t`This shop sells only its own shows`} action={action}>{t`If you work here, ask an owner to invite you.`}</Empty>
+    </Page>
+  );
+}
 
 export function OrganiserArea({ children }: { children: ReactNode }): ReactNode {
   const client = useQueryClient();
@@ -25,9 +38,14 @@ export function OrganiserArea({ children }: { children: ReactNode }): ReactNode 
   const { path, search } = useLocation();
   const lacksFactor = useLacksSecondFactor();
   const isLocked = lacksFactor && !isOpenToAll(path);
+  const { singleVenue } = useConfig();
+  const isPending = useOrganisations().isLoading;
+  const venues = useVenues();
+  const venue = venues?.find(({ id }) => id === chosen.id) ?? venues?.[0];
   // A page about one show or ticket switches to its owner itself.
-  const asked = useSwitchTo(namesResource(path) ? undefined : (search.get('organisation') ?? undefined));
-  if (asked === 'waiting') return <TicketSkeletons count={1} />;
+  const asked = useSwitchTo(namesResource(path) ? undefined : (search.get('organisation') ?? venue?.id));
+  if (asked === 'waiting' || (singleVenue && user && isPending)) return <TicketSkeletons count={1} />;
+  if (venues?.length === 0 && path !== '/join' && !isStaffLink()) return <NotStaff />;
   const dismiss = <Button onClick={() => updateChoice(client, chosen.id, chosen)}>{t`Dismiss`}</Button>;
   return (
     <>
