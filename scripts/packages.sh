@@ -115,6 +115,14 @@ need_seaweedfs() {
     seaweedfs=4.18 >&2 || say "installation failed; the tests with a bucket will be skipped"
 }
 
+need_live_archives() {
+  local packages
+  ! compgen -G 'build/live/pebble_*.deb' >/dev/null || return 0
+  mapfile -t packages < <(packages_of live)
+  mkdir -p build/live
+  fetch_archives build/live "${packages[@]}" || say "caddy and pebble are unavailable; their test will be skipped"
+}
+
 unpack() {  # GROUP FOLDER
   local packages folder package
   mapfile -t packages < <(packages_of "$1")

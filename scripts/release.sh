@@ -37,7 +37,8 @@ step_web() {
 }
 
 step_deploy() {
-  need package deploy
+  need package deploy e2e
+  need_live_archives
   need_test_programs
   build release --target usher usher-nats
   resume_ctest build/release -R '^deploy_'

@@ -16,8 +16,11 @@ check_sanitizer_reports() {  # FOLDER: prints the reports, and fails if there ar
 }
 
 test_deploy() {
-  need build test package deploy
+  need build test package deploy e2e
   need_kubernetes
+  need_live_archives
+  need_node
+  build_web
   build release --target usher
   ctest --test-dir build/release --output-on-failure --no-tests=error -R '^deploy_' "$@"
 }

@@ -7,6 +7,8 @@ foreach(name metrics prometheus nginx package image_source containers kubernetes
                     ARGS ${name} --binary ${tested_usher} --build ${CMAKE_BINARY_DIR})
 endforeach()
 usher_python_test(deploy_proxy proxy_test.py TIMEOUT 300 ARGS ${tested_usher})
+usher_add_test(deploy_go_live ${CMAKE_CURRENT_SOURCE_DIR}/go_live/run TIMEOUT 900 BUSY COST 100
+               ARGS ${CMAKE_BINARY_DIR})
 if(TARGET usher-nats)
   usher_python_test(deploy_nats_replicas nats_replicas_test.py TIMEOUT 300
                     ARGS ${tested_usher} $<TARGET_FILE:usher-nats>)

@@ -355,8 +355,8 @@ def test_nginx(binary, folder, _):
             wait_for("nginx answers", lambda: get("/healthz")[0] == 200)
             check(get("/api/tickets")[0] == 200, "the API is there")
             for path in ["/metrics", "/Metrics", "/METRICS", "/metrics/", "/%6detrics", "//metrics",
-                         "/x/../metrics", "/readyz", "/ReadyZ", "/api/admin/stats",
-                         "/API/Admin/stats", "/api/admin/", "/metrics?x=1"]:
+                         "/x/../metrics", "/readyz", "/ReadyZ", "/api/admin/cluster",
+                         "/API/Admin/Backup", "/api/admin//cluster/nodes", "/metrics?x=1"]:
                 check(get(path)[0] == 403, f"{path} is guarded, not {get(path)[0]}")
             check(get("/metricsx")[0] in (200, 404), "what only begins alike is not")
             status, text = fetch(front, "/api/tickets", body="x" * 300_000, context=trusting)
@@ -522,6 +522,7 @@ def test_containers(_, folder, build):
         podman.make_bases()
         run_cluster(podman, context)
         run_alone(podman)
+        run_live_shop(podman, folder / "shop")
     finally:
         podman.clean()
 
@@ -547,6 +548,47 @@ def run_alone(podman):
     except AssertionError as error:
         subprocess.run([*podman.command, "logs", name], env=podman.environment, check=False)
         raise AssertionError(f"{error}\n{podman('ps', '--all')}") from error
+
+
+def run_live_shop(podman, folder):
+    """The files of `usher init --compose`. Caddy signs its own certificate for localhost."""
+    folder.mkdir()
+    port, socket_file = free_port(), podman.folder / "shop.sock"
+    secrets = {name: letter * 40 for name, letter in
+               (("JWT_KEY", "j"), ("USHER_DATA_KEY", "d"), ("USHER_OPERATOR_TOKEN", "t"))}
+    (folder / "environment").write_text(
+        "".join(f"{name}={value}\n" for name, value in secrets.items()) + "STRIPE_KEY=sk_live_x\n")
+    (folder / "production.toml").write_text(
+        (SOURCE / "config/production.toml").read_text().replace(
+            "[payments]\n", '[payments]\nstripe_base_url = "https://127.0.0.1:1"\n') +
+        '[archive]\nurl = "file:///var/lib/usher.archive"\n')
+    (folder / "Caddyfile").write_text(
+        (DEPLOY / "Caddyfile").read_text().replace("tickets.example.com", "localhost"))
+    (folder / "compose.yml").write_text((DEPLOY / "compose/shop.yml").read_text().replace(
+        '"80:80", "443:443"', f'"127.0.0.1:{port}:443"'))
+    environment = {**podman.environment, "DOCKER_HOST": f"unix://{socket_file}",
+                   "COMPOSE_PROJECT_NAME": f"shop-{os.getpid()}"}
+
+    def compose(*arguments):
+        return run("docker-compose", "-f", "compose.yml", *arguments, cwd=folder, env=environment)
+
+    def status_of(path):
+        return fetch(f"https://localhost:{port}", path, context=ssl._create_unverified_context(),
+                     headers={"Authorization": f"Bearer {secrets['USHER_OPERATOR_TOKEN']}"})[0]
+
+    with child([*podman.command, "system", "service", "--time=0", f"unix://{socket_file}"],
+               env=podman.environment, stderr=subprocess.DEVNULL):
+        wait_for("Podman listens", socket_file.exists)
+        try:
+            compose("up", "-d")
+            wait_for("the shop answers through Caddy", lambda: status_of("/api/shop") == 200)
+            check(status_of("/api/admin/stats") == 401, "the token stays in the container")
+            said = podman("exec", compose("ps", "-q", "usher").strip(), "sh", "-c", "usher doctor; true")
+            check(re.search("^ok +backup", said, re.MULTILINE), said)
+        except AssertionError as error:
+            raise AssertionError(f"{error}\n{compose('logs', '--tail=20')}") from error
+        finally:
+            compose("down", "--volumes", "-t", "20")
 
 
 # ---- docker-compose.yml: three nodes; one is killed, one cut off, and the shop goes on
@@ -750,7 +792,8 @@ def test_kubernetes(binary, folder, build):
         check_types(manifests, modules, folder)
         container = check_names(manifests)
         links = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-        with serving(pod_command(container, 1, folder / overlay, links), variables) as address:
+        no_probes = ["--set", "health.every=0s"] if overlay == "production" else []  # of the real Stripe
+        with serving(pod_command(container, 1, folder / overlay, links) + no_probes, variables) as address:
             check(fetch(address, "/healthz")[0] == 200, "it is alive")
             status, why = fetch(address, "/readyz")
             check(status == 503 and "waiting for node 1, node 3" in why, why)

@@ -5,7 +5,7 @@ import { is_long_run } from './support/longRun';
 
 export default defineConfig({
   test: {
-    include: ['e2e/**/*.{e2e,api}.ts'],
+    include: process.env.USHER_LIVE_HOME ? ['e2e/*.live.ts'] : ['e2e/**/*.{e2e,api}.ts'], // see tests/deploy/go_live
     exclude: is_long_run ? [] : ['**/*.long.*'],
     setupFiles: ['e2e/support/checkResponses.ts'],
     environment: 'node',

@@ -113,6 +113,7 @@ export class Shop {
     const { production, webhooks, settings, secrets } = this.options;
     const all: Settings = {
       ...(production ? {} : { 'payments.gateway': 'stripe_intents', 'accounts.scrypt_n': 1024, 'rate.signups_per_minute_per_client': 0, 'log.access': false }),
+      'health.every': '0s', // its payment would be one more than the tests count
       'payments.stripe_publishable_key': this.stripe.publishableKey,
       ...settings,
       'payments.stripe_base_url': this.stripe.url,

@@ -1,7 +1,8 @@
 // The stand-in's endpoints, each with the name of the official client's type for its parameters.
 import type Stripe from 'stripe';
 import type { Account, Ledger } from './ledger';
-import { ApiFailure, find, invalidParameter } from './objects';
+import { ApiFailure, find, invalidParameter, newId, nowSeconds } from './objects';
+import { webhook_secret } from './webhooks';
 
 interface Endpoint {
   type: string;
@@ -69,7 +70,24 @@ function createAccountLink(ledger: Ledger, { account, use_case }: Stripe.V2.Core
   return { object: 'v2.core.account_link', account, url, use_case, livemode: ledger.livemode } satisfies Partial<Stripe.V2.Core.AccountLink>;
 }
 
+// Only this reply has the secret.
+function createWebhookEndpoint(ledger: Ledger, { url, enabled_events }: Stripe.WebhookEndpointCreateParams): object {
+  const made = { id: newId('we'), created: nowSeconds(), url, status: 'enabled', enabled_events };
+  ledger.webhookEndpoints.set(made.id, made);
+  return { ...made, object: 'webhook_endpoint', secret: webhook_secret };
+}
+
+function createDomain(ledger: Ledger, { domain_name }: Stripe.PaymentMethodDomainCreateParams): object {
+  const made = { id: newId('pmd'), created: nowSeconds(), domain_name };
+  ledger.domains.set(made.id, made);
+  return { ...made, object: 'payment_method_domain', enabled: true };
+}
+
 export const endpoints = {
+  'POST /v1/webhook_endpoints': endpoint('WebhookEndpointCreateParams', createWebhookEndpoint),
+  'GET /v1/webhook_endpoints': endpoint<Stripe.WebhookEndpointListParams>('WebhookEndpointListParams', (ledger, params) => list(ledger.webhookEndpoints, params)),
+  'POST /v1/payment_method_domains': endpoint('PaymentMethodDomainCreateParams', createDomain),
+  'GET /v1/payment_method_domains': endpoint<Stripe.PaymentMethodDomainListParams>('PaymentMethodDomainListParams', (ledger, params) => list(ledger.domains, params)),
   'POST /v1/payment_methods': endpoint<Stripe.PaymentMethodCreateParams>('PaymentMethodCreateParams', (ledger, { card }) => ledger.createPaymentMethod(card?.token ?? '')),
   'POST /v1/payment_intents': endpoint<Stripe.PaymentIntentCreateParams>('PaymentIntentCreateParams', (ledger, params) => ledger.createIntent(params)),
   'POST /v1/payment_intents/:id/confirm': endpoint<Stripe.PaymentIntentConfirmParams>('PaymentIntentConfirmParams', (ledger, params, id) =>

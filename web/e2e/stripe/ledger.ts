@@ -31,6 +31,8 @@ export class Ledger {
   readonly applicationFees = new Map<string, ApplicationFee>();
   readonly accounts = new Map<string, Account>();
   readonly events: WebhookEvent[] = [];
+  readonly webhookEndpoints = new Map<string, Pick<Stripe.WebhookEndpoint, 'id' | 'created' | 'url' | 'status' | 'enabled_events'>>();
+  readonly domains = new Map<string, Pick<Stripe.PaymentMethodDomain, 'id' | 'created' | 'domain_name'>>();
   readonly balance: Balance;
   /** Accounts that request only transfers are refused, as in some countries. */
   requiresCardPayments = false;

@@ -142,10 +142,13 @@ export class StripeStandIn {
   }
 
   private async answer({ method, url = '', headers }: IncomingMessage, body: string): Promise<Reply | 'reset'> {
-    if (headers.authorization !== `Bearer ${this.secretKey}`) return errorReply(401, 'invalid_request_error');
     const [path = '', query = ''] = url.split('?');
     const id = /(?<=\/)(pi|ch|re|tr|acct)_\w+/.exec(path)?.[0] ?? '';
     const endpoint = `${method} ${id ? path.replace(id, ':id') : path}` as EndpointName;
+    // The publishable key reads only an intent whose client secret it has.
+    const hasClientSecret = endpoint === 'GET /v1/payment_intents/:id' && new URLSearchParams(query).get('client_secret') === this.ledger.intents.get(id)?.client_secret;
+    const keys = hasClientSecret ? [this.secretKey, this.publishableKey] : [this.secretKey];
+    if (!keys.some((each) => headers.authorization === `Bearer ${each}`)) return errorReply(401, 'invalid_request_error');
     if (!(endpoint in endpoints)) return errorReply(404, 'invalid_request_error', 'url_invalid');
     const isJson = endpoint.startsWith('POST /v2/');
     if (body && isJson !== Boolean(headers['content-type']?.startsWith('application/json'))) return errorReply(415, 'invalid_request_error');

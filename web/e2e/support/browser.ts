@@ -31,11 +31,11 @@ const flags = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1', // tests intercept the requests to Stripe
 ];
 
-export async function openBrowser(): Promise<Browser> {
+export async function openBrowser(...more: string[]): Promise<Browser> {
   return chromium.launch({
     executablePath: program,
     headless: true,
-    args: flags,
+    args: [...flags, ...more],
   });
 }
 

@@ -21,7 +21,7 @@ export class Inbox {
 
   private constructor(
     private readonly server: ChildProcess,
-    private readonly port: string,
+    readonly port: string,
   ) {}
 
   static async start(): Promise<Inbox> {
