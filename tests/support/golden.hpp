@@ -15,6 +15,7 @@
 #include <string>
 
 #include "actors/runtime/codec/codec.hpp"
+#include "actors/runtime/codec/versioned.hpp"
 #include "base/hex.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/journal/erasure.hpp"
@@ -90,7 +91,8 @@ void check_golden_event(const std::filesystem::path& folder, const std::string& 
                         AsOf as_of = {}) {
   const NewRecord newest = encode(event);
   check_golden(folder / file_name(name, newest.schema), golden_text(newest));
-  const auto flags = static_cast<std::uint16_t>(newest.schema & (erasable_flag | erasing_flag));
+  const auto flags =
+      static_cast<std::uint16_t>(newest.schema & (erasable_flag | erasing_flag | additions_flag));
   for (std::uint16_t schema = flags + 1; schema <= newest.schema; ++schema) {
     const std::string file = file_name(name, schema);
     CAPTURE(file);

@@ -1,26 +1,16 @@
 #include "actors/market/mail/mail_texts.hpp"
 
 #include "actors/market/domain/sales/order_number.hpp"
+#include "actors/market/mail/account_texts.hpp"
+#include "actors/market/mail/letter.hpp"
 #include "actors/market/mail/mime.hpp"
 
 namespace usher {
 namespace {
 
-constexpr std::size_t title_characters_max = 200;
-constexpr std::size_t reason_characters_max = 500;
-
-class Letter {
+class OrderLetter : Letter {
  public:
-  Letter(const MailRequest& request, const MailDetails& details)
-      : request_(request),
-        details_(details),
-        language_(details.language),
-        name_(one_line(details.occasion ? details.occasion->title : request.title)),
-        title_(dated_title()),
-        until_(request.until == 0
-                   ? ""
-                   : language_.time_with_zone(
-                         request.until, details.occasion ? details.occasion->time_zone : "UTC")) {}
+  using Letter::Letter;
 
   [[nodiscard]] MailText text() const;
 
@@ -50,31 +40,6 @@ class Letter {
   }
 
  private:
-  static std::string one_line(const std::string& text) {
-    return single_line(text, title_characters_max);
-  }
-
-  // Every message may use these arguments.
-  [[nodiscard]] std::string say(const char* message, const std::string& text = {}) const {
-    return language_.say(message, {{"name", name_},
-                                   {"title", title_},
-                                   {"amount", details_.amount},
-                                   {"count", request_.quantity},
-                                   {"until", until_},
-                                   {"text", text}});
-  }
-  [[nodiscard]] std::string line(const char* message, const std::string& text = {}) const {
-    return say(message, text) + '\n';
-  }
-
-  // "Hamlet, Mon 14 Jun 2027, 19:30, Town Hall"
-  [[nodiscard]] std::string dated_title() const {
-    const auto& show = details_.occasion;
-    if (!show) return name_;
-    return name_ + ", " + language_.time(show->starts_at, show->time_zone) +
-           (show->venue.empty() ? "" : ", " + one_line(show->venue));
-  }
-
   [[nodiscard]] std::string occasion_lines(const Occasion& show) const {
     const auto at = [&](TimeMs time) { return language_.time_with_zone(time, show.time_zone); };
     std::string text = line("When: {text}", at(show.starts_at));
@@ -139,13 +104,6 @@ class Letter {
     return line("Show the code in the attached PDF at the door, and keep it private until then.");
   }
 
-  [[nodiscard]] std::string url(const std::string& path) const {
-    const bool is_private = !path.empty() && path == details_.guest_page;
-    return '\n' + details_.public_url + (details_.has_lost_account ? "/" : path) + '\n' +
-           (is_private
-                ? '\n' + line("This link opens your order without an account. Keep it private.")
-                : "");
-  }
   // It ends the mail, after the show's facts.
   [[nodiscard]] std::string link(const std::string& path) const {
     return (details_.occasion ? '\n' + occasion_lines(*details_.occasion) : "") +
@@ -164,10 +122,6 @@ class Letter {
     return details_.organisation.empty() ? "/sales"
                                          : "/sales?organisation=" + details_.organisation;
   }
-  [[nodiscard]] std::string token_url(const std::string& page) const {
-    return url(page + "#token=" + details_.token) + '\n';
-  }
-
   [[nodiscard]] MailText refund() const {
     if (request_.amount == Money{})
       return {say("Ticket taken back: {title}"),
@@ -503,126 +457,10 @@ class Letter {
             line("{text} sent this message to everybody with a ticket for \"{name}\".", seller()) +
             link(show_page())};
   }
-
-  [[nodiscard]] MailText sign_in_link() const {
-    const std::string end =
-        token_url("/auth/link") +
-        line("It works once, until {until}. If you did not ask for it, ignore this mail.");
-    if (request_.about.empty())
-      return {say("Your sign-in link"), line("Open this link to sign in. If you are in the middle "
-                                             "of something, open it on the same device:") +
-                                            end};
-    const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
-    return {say("Confirm your free tickets: {title}"),
-            line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
-                 "until {text}. Open this link by then to complete the order:",
-                 language_.time_with_zone(request_.answer_by.value_or(0), zone)) +
-                end};
-  }
-
-  [[nodiscard]] std::string role_name(MemberRole role) const {
-    switch (role) {
-      case MemberRole::owner:
-        return say("Owner");
-      case MemberRole::manager:
-        return say("Manager");
-      case MemberRole::editor:
-        return say("Editor");
-      case MemberRole::box_office:
-        return say("Box office");
-      case MemberRole::door:
-        break;
-    }
-    return say("Door");
-  }
-
-  [[nodiscard]] std::string news_line(OwnerNotice::What what) const {
-    using enum OwnerNotice::What;
-    switch (what) {
-      case invited:
-        return line("Somebody was invited to your organisation.");
-      case joined:
-        return line("Somebody has joined your organisation.");
-      case role_changed:
-        return line("A member of your organisation was given another role.");
-      case removed:
-        return line("A member has left your organisation, or was removed.");
-      case ownership_ended:
-        return line("You are no longer an owner of this organisation.");
-      case key_added:
-        return line("An API key was created for your organisation.");
-      case staff_link_added:
-        return line("A staff link was created for your organisation.");
-      case payouts_opened:
-        return line("Your organisation's payout settings at Stripe were opened.");
-      case invoice_details_changed:
-        return line("Your organisation's invoice details were changed.");
-      case second_factor_required:
-        return line(
-            "Your organisation now requires a second factor. If you have none, set one up in your "
-            "account:");
-      case ownership_begun:
-        return line("You are now an owner of this organisation.");
-      case second_factor_optional:
-        break;
-    }
-    return line("Your organisation no longer requires a second factor.");
-  }
-
-  // Anybody can sign up with another person's address, so the name goes only to a confirmed one.
-  [[nodiscard]] MailText owner_notice() const {
-    const OwnerNotice notice = request_.notice.value_or(OwnerNotice{});
-    const std::string subject = details_.is_confirmed && !name_.empty()
-                                    ? say("Security notice: {name}")
-                                    : say("Security notice");
-    const std::string news =
-        news_line(notice.what) + (notice.role ? line("Role: {text}", role_name(*notice.role)) : "");
-    if (notice.what == OwnerNotice::What::ownership_ended)
-      return {subject, news + line("If you did not expect this, contact the shop, which can give "
-                                   "the organisation back.")};
-    if (notice.what == OwnerNotice::What::second_factor_required)
-      return {subject, news + url("/account")};
-    const std::string page = url("/organisation?organisation=" + notice.seller.text);
-    if (notice.what == OwnerNotice::What::ownership_begun) return {subject, news + page};
-    return {subject, news +
-                         line("If you did not expect this, undo it and choose a new password. The "
-                              "organisation's log shows who did it:") +
-                         page};
-  }
-
-  const MailRequest& request_;
-  const MailDetails& details_;
-  const Language& language_;
-  const std::string name_, title_, until_;
 };
 
-MailText Letter::text() const {
+MailText OrderLetter::text() const {
   switch (request_.kind) {
-    case MailKind::confirm_address:
-      return {say("Confirm your e-mail address"),
-              line("Open this link to confirm the address of your account:") +
-                  token_url("/auth/confirm") +
-                  line("It works until {until}. If you did not sign up, ignore this mail.")};
-    case MailKind::reset_password:
-      return {
-          say("Reset your password"),
-          line("Open this link to choose a new password:") + token_url("/auth/reset") +
-              line("It works once, until {until}. If you did not ask for it, ignore this mail.")};
-    case MailKind::password_changed:
-      return {say("Your password was changed"),
-              line("Your password was changed, and all other devices were signed out.") +
-                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
-    case MailKind::change_address:
-      return {
-          say("Confirm your new e-mail address"),
-          line("Open this link to make this the address of your account:") +
-              token_url("/auth/address") +
-              line("It works once, until {until}. If you did not ask for it, ignore this mail.")};
-    case MailKind::address_notice:
-      return {
-          say("Your e-mail address is being changed"),
-          line("Somebody who is signed in to your account has asked to give it another address.") +
-              line("If this was not you, choose a new password now:") + url("/auth/forgot")};
     case MailKind::confirmation:
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
@@ -752,12 +590,6 @@ MailText Letter::text() const {
                   order_link()};
     case MailKind::voided:
       return voiding();
-    case MailKind::invitation:
-      return {say("Invitation to join {name}"),
-              line("You are invited to sell tickets with \"{name}\".") +
-                  line("Open this link, and sign in or create an account:") + token_url("/join") +
-                  line("It works once, until {until}. If you do not know the sender, ignore this "
-                       "mail.")};
     case MailKind::seats_moved:
       return {say("New seats: {title}"),
               line("The box office has given you other seats for \"{name}\".\nThe codes of the old "
@@ -765,29 +597,23 @@ MailText Letter::text() const {
                   attachment() + wallet_link()};
     case MailKind::message:
       return sellers_message();
-    case MailKind::sign_in_link:
-      return sign_in_link();
-    case MailKind::organisation_notice:
-      return owner_notice();
-    case MailKind::second_factor_set:
-      return {say("A second factor was set up"),
-              line("Signing in to your account now needs a code from an authenticator app.") +
-                  line("If this was not you, contact the shop now.")};
-    case MailKind::second_factor_removed:
-      return {say("Your second factor was removed"),
-              line("Signing in to your account no longer needs a code.") +
-                  line("If this was not you, choose a new password now:") + url("/auth/forgot")};
     case MailKind::tickets_redirected:
       return {say("Your tickets went to another address: {title}"),
               line("The e-mail address of your order for \"{name}\" was changed. The codes and the "
                    "link in earlier mail no longer work.") +
                   number_line() + line("If you did not ask for this, contact the shop.")};
+    case MailKind::confirm_address:
+    case MailKind::reset_password:
+    case MailKind::password_changed:
+    case MailKind::change_address:
+    case MailKind::address_notice:
+    case MailKind::invitation:
+    case MailKind::sign_in_link:
+    case MailKind::organisation_notice:
+    case MailKind::second_factor_set:
+    case MailKind::second_factor_removed:
     case MailKind::health_failed:
-      return {say("The shop has a problem: {text}", request_.about),
-              single_line(request_.title, reason_characters_max) + "\n\n" +
-                  line("The operator's page shows the whole health list, and so does `usher "
-                       "doctor` on the server:") +
-                  url("/operator")};
+      return account_text(request_, details_);
     case MailKind::transfer_sent:
       break;
   }
@@ -799,7 +625,7 @@ MailText Letter::text() const {
 }  // namespace
 
 MailText mail_text(const MailRequest& request, const MailDetails& details) {
-  const Letter letter{request, details};
+  const OrderLetter letter{request, details};
   MailText text = letter.text();
   text.body.insert(0, letter.preface());
   return text;
