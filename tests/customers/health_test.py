@@ -18,7 +18,8 @@ from shop_case import ShopCase
 from program import OPERATOR, SECRETS, eventually
 
 RIGHT = {"STRIPE_KEY": "sk_test_the_right_one", "STRIPE_WEBHOOK_SECRET": "whsec_the_right_one",
-         "SMTP_PASSWORD": "the right password", "USHER_DATA_KEY": "the-right-data-key-of-32-bytes-or-more"}
+         "SMTP_PASSWORD": "the right password",
+         "USHER_DATA_KEY": "the-right-data-key-of-32-bytes-or-more"}
 PAGE_KEY = "pk_test_one"
 WRONG = {name: value.replace("right", "wrong") for name, value in RIGHT.items()}
 
@@ -38,19 +39,22 @@ class Stripe(BaseHTTPRequestHandler):
                                         "metadata": {"probe": form["metadata[probe]"][0]}})
         self.reply(RIGHT["STRIPE_KEY"], self.server.intents[-1])
         if self.path.endswith("/cancel") and self.server.endpoints[0]["status"] == "enabled":
-            self.send_event({"type": "payment_intent.canceled", "data": {"object": self.server.intents[-1]}})
+            self.send_event({"type": "payment_intent.canceled",
+                             "data": {"object": self.server.intents[-1]}})
 
     def reply(self, key, body):
-        is_right = self.headers["Authorization"] == f"Bearer {key}"
+        given = self.headers["Authorization"]
+        is_right = given == f"Bearer {key}"
         refusal = {"error": {"type": "invalid_request_error",
-                             "message": f"Invalid API Key provided: {self.headers['Authorization']}"}}
+                             "message": f"Invalid API Key provided: {given}"}}
         self.send_response(200 if is_right else 401)
         self.end_headers()
         self.wfile.write(json.dumps(body if is_right else refusal).encode())
 
     def send_event(self, event):
         body, now = json.dumps(event), int(time.time())
-        signature = hmac.new(RIGHT["STRIPE_WEBHOOK_SECRET"].encode(), f"{now}.{body}".encode(), "sha256").hexdigest()
+        signature = hmac.new(RIGHT["STRIPE_WEBHOOK_SECRET"].encode(), f"{now}.{body}".encode(),
+                             "sha256").hexdigest()
         url = urlsplit(self.server.endpoints[0]["url"])
         with contextlib.closing(HTTPConnection(url.netloc)) as shop:
             shop.request("POST", url.path, body, {"Stripe-Signature": f"t={now},v1={signature}"})
@@ -126,7 +130,8 @@ class Health(ShopCase):
         self.restart(rounds)
         ann = self.add_operator()
         self.node.wait_for_log("health: ok item=operators")
-        self.node.post("/api/payments/webhook", {"probe": "0" * 64}, {"Stripe-Signature": "t=1,v1=00"}, 400)
+        self.node.post("/api/payments/webhook", {"probe": "0" * 64},
+                       {"Stripe-Signature": "t=1,v1=00"}, 400)
         self.assertEqual(self.doctor()["failed"], [])
         for _ in range(2):
             self.restart(rounds, STRIPE_WEBHOOK_SECRET=WRONG["STRIPE_WEBHOOK_SECRET"])
@@ -134,7 +139,8 @@ class Health(ShopCase):
             self.node.wait_for_log("health: failed item=webhook")
             sessions = self.server.connections  # each round opens one
             eventually("three more rounds", lambda: self.server.connections > sessions + 3)
-            [mail] = [each for each in self.mails(ann, "The shop has a problem") if "disk" not in each.subject]
+            [mail] = [each for each in self.mails(ann, "The shop has a problem")
+                      if "disk" not in each.subject]
             self.assertIn("Set STRIPE_WEBHOOK_SECRET", mail.text)
             self.assertEqual(len(self.stripe.intents), intents + 1)
 

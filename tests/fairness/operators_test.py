@@ -14,7 +14,8 @@ REFUSED = "401 not_authorized"
 class WithOperators:
     def link_for(self, person, *flags):
         done = subprocess.run(
-            [os.environ["USHER_BIN"], "operator", "link", person.email, "--folder", self.program.folder,
+            [os.environ["USHER_BIN"], "operator", "link", person.email,
+             "--folder", self.program.folder,
              "--set", "server.public_url=https://tickets.example", *flags],
             env=SECRETS, text=True, capture_output=True, check=True)
         return done.stdout.strip().removeprefix("https://tickets.example/auth/link#token=")
@@ -42,10 +43,12 @@ class Operators(WithOperators, FairShop):
         self.assertEqual(self.acting(ann).tries("GET", "admin/stats"), "403 second_factor_missing")
         before = self.acting(ann)
         ann.set_second_factor()
-        self.assertEqual([each.tries("GET", "admin/stats") for each in (self.acting(ann), ann, before)],
+        self.assertEqual([each.tries("GET", "admin/stats")
+                          for each in (self.acting(ann), ann, before)],
                          ["200", REFUSED, REFUSED])
         self.assertTrue(ann.does("GET", "users/me")["operator"])
-        self.assertEqual(self.person(ann.headers | {"Usher-Role": "owner"}).tries("GET", "admin/stats"),
+        in_another_role = self.person(ann.headers | {"Usher-Role": "owner"})
+        self.assertEqual(in_another_role.tries("GET", "admin/stats"),
                          "400 invalid_parameter")
 
     def test_the_audit_log_names_the_account_and_nobody_for_the_token(self):
@@ -53,7 +56,8 @@ class Operators(WithOperators, FairShop):
         self.acting(ann).does("POST", f"admin/accounts/{ben.id}/block", reason="Fraud")
         self.operator.does("POST", f"admin/accounts/{ben.id}/unblock", reason="Mistake")
         self.assertEqual({row["action"]: (row.get("operatorId"), row.get("operatorEmail"))
-                          for row in self.operator.does("GET", "admin/audit") if row["target"] == ben.id},
+                          for row in self.operator.does("GET", "admin/audit")
+                          if row["target"] == ben.id},
                          {"block": (ann.id, ann.email), "unblock": (None, None)})
 
     def test_without_the_header_an_operator_is_an_ordinary_user(self):
@@ -62,21 +66,24 @@ class Operators(WithOperators, FairShop):
         self.acting(ann).does("POST", f"shows/{show}/cancel", reason="Fraud")
 
     def test_a_removal_a_block_and_a_closing_count_at_once(self):
-        for method, path in (("DELETE", "operators/{}"), ("POST", "accounts/{}/block"), ("POST", "accounts/{}/close")):
+        for method, path in (("DELETE", "operators/{}"), ("POST", "accounts/{}/block"),
+                             ("POST", "accounts/{}/close")):
             ann = self.new_operator()
             self.operator.does(method, "admin/" + path.format(ann.id), reason="Left")
             self.assertEqual(self.acting(ann).tries("GET", "admin/stats"), REFUSED)
 
     def test_an_address_that_nobody_has_proved_is_not_added(self):
         for email in (self.browser().sign_up().email, "nobody@example.com"):
-            self.assertEqual(self.operator.tries("POST", "admin/operators", email=email, reason="Hired"),
+            self.assertEqual(self.operator.tries("POST", "admin/operators", email=email,
+                                                 reason="Hired"),
                              "400 unknown_account")
 
     def test_whoever_signed_up_with_the_address_gains_nothing_by_its_link(self):
         squatter = self.browser().sign_up()
         ann = self.browser(email=squatter.email)
         token = self.link_for(ann)
-        self.assertEqual(ann.tries("POST", "users/link/complete", token=token), "409 account_has_password")
+        self.assertEqual(ann.tries("POST", "users/link/complete", token=token),
+                         "409 account_has_password")
         ann.does("POST", "users/link/complete", token=token, removePassword=True)
         self.assertEqual(squatter.tries("POST", "users/second-factor/secret"), REFUSED)
         self.assertEqual(squatter.tries_to_sign_in(), "400 invalid_credentials")
@@ -93,25 +100,29 @@ class Operators(WithOperators, FairShop):
         self.assertEqual([ann.tries("POST", "users/link/complete", token=token) for _ in range(2)],
                          ["200", "400 invalid_link"])
         ann.set_second_factor()
-        self.assertEqual([self.acting(each).tries("GET", "admin/stats") for each in (ann, lost)], ["200", REFUSED])
+        self.assertEqual([self.acting(each).tries("GET", "admin/stats") for each in (ann, lost)],
+                         ["200", REFUSED])
         self.assertIn("remove_second_factor", [action for action, _ in self.audit_of(lost.id)])
         self.only_mail(ann, "Your second factor was removed")
 
     def test_the_token_does_not_count_from_another_machine(self):
         remote = self.person(OPERATOR | REMOTE)
-        for method, path in (("GET", "admin/stats"), ("POST", f"shows/{self.seller.publish()}/cancel")):
+        for method, path in (("GET", "admin/stats"),
+                             ("POST", f"shows/{self.seller.publish()}/cancel")):
             self.assertEqual(remote.tries(method, path), REFUSED)
 
     def test_backups_and_new_service_tokens_take_only_the_token(self):
         ann = self.acting(self.new_operator())
-        self.assertEqual([ann.tries("POST", "admin/backup"), ann.tries("POST", "admin/tokens", service="spy")],
+        self.assertEqual([ann.tries("POST", "admin/backup"),
+                          ann.tries("POST", "admin/tokens", service="spy")],
                          [REFUSED] * 2)
 
 
 class Limits(WithOperators, FairShop):
     def test_a_shop_has_at_most_20_operators(self):
         people = [self.enter(self.browser()) for _ in range(20)]
-        self.assertEqual(self.operator.tries("POST", "admin/operators", email=self.seller.email, reason="Hired"),
+        self.assertEqual(self.operator.tries("POST", "admin/operators", email=self.seller.email,
+                                             reason="Hired"),
                          "409 organisation_limit")
         self.assertEqual([each["id"] for each in self.operator.does("GET", "admin/operators")],
                          [each.id for each in people])
@@ -124,14 +135,17 @@ class OldSessions(WithOperators, FairShop):
         self.program.environment |= clock_ahead(3_660)
         self.restart()
         acting = self.person(ann.headers | ROLE)
-        self.assertEqual(self.browser().tries("POST", "users/link/complete", token=late), "400 invalid_link")
+        self.assertEqual(self.browser().tries("POST", "users/link/complete", token=late),
+                         "400 invalid_link")
         for method, path in (("POST", "operators"), ("DELETE", f"operators/{ann.id}"),
                              ("DELETE", f"accounts/{self.seller.id}/second-factor"),
                              ("POST", f"organisations/{self.seller.id}/owner")):
-            self.assertEqual(acting.tries(method, f"admin/{path}", email=self.seller.email, reason="Hired"),
+            self.assertEqual(acting.tries(method, f"admin/{path}", email=self.seller.email,
+                                          reason="Hired"),
                              "403 recent_sign_in_required")
         ann.node = self.node
-        ann.does("POST", "users/signin", email=ann.email, password=PASSWORD, secondFactor=totp(ann.secret, 122))
+        ann.does("POST", "users/signin", email=ann.email, password=PASSWORD,
+                 secondFactor=totp(ann.secret, 122))
         self.acting(ann).does("POST", "admin/operators", email=self.seller.email, reason="Hired")
 
 

@@ -9,7 +9,8 @@ STRANGER = "403 seller_not_approved"
 
 
 class Venue(WithOperators, FairShop):
-    settings = FairShop.settings | {"accounts.single_venue": "true", "accounts.sellers_need_approval": "false",
+    settings = FairShop.settings | {"accounts.single_venue": "true",
+                                    "accounts.sellers_need_approval": "false",
                                     "accounts.unapproved_bytes_max": "0"}
 
     def approved_seller(self):
@@ -31,7 +32,8 @@ class Venue(WithOperators, FairShop):
             "dates": [SHOW["startsAt"]]}
         for method, path, body in (("POST", "organisations", {"name": "Tout"}),
                                    ("PUT", f"organisations/{stranger.id}", {"name": "Tout"}),
-                                   ("POST", "shows", draft), ("POST", "tickets", {"title": "Jazz", "price": 5}),
+                                   ("POST", "shows", draft),
+                                   ("POST", "tickets", {"title": "Jazz", "price": 5}),
                                    ("POST", "productions", production)):
             with self.subTest(path):
                 self.assertEqual(stranger.tries(method, path, **body), STRANGER)
