@@ -97,7 +97,7 @@ Item signing_keys(const Shop& shop) {
   if (shop.value("usher_signing_keys_unreadable") > 0)
     return {"signing_keys", failed,
             "USHER_DATA_KEY does not open a key that signs tickets. If that is the current key, "
-            "this node takes no payments.",
+            "this node takes no payments and writes no archive.",
             "Put the shop's original USHER_DATA_KEY back, and restart."};
   if (shop.secrets.data_keys.empty() || shop.value("usher_signing_keys_unencrypted") > 0)
     return {"signing_keys", warning, "Whoever gets a backup can forge tickets.",
@@ -119,7 +119,7 @@ Item copies(const Shop& shop) {
     if (shop.value("usher_archive_failing") > 0 || age_s > archive_age_s_max)
       return {"backup", failed,
               "The archive is failing or slow, and is " + time_text(age_s) + " behind.",
-              "The node's log says why. Check archive.url and its credentials."};
+              "The node's log says why. Check that the service may write to archive.url."};
     return {"backup", ok,
             age_s == 0 && shop.config.cluster.is_on() ? "The archive is not behind on this node."
                                                       : "The archive is up to date."};

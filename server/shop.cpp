@@ -260,11 +260,14 @@ void Shop::start_archiver() {
     const Runtime& runtime = node_.runtime();
     return runtime.epochs[runtime.live_shards().front()] != 0 ? cluster_->history() : 0;
   };
+  const auto has_right_keys = [&market = node_.market()] {
+    return market.admission.keys().can_sign(market.now());
+  };
   archiver_ = std::make_unique<archive::Archiver>(
-      node_.runtime(),
-      archive::ArchiverOptions{bucket_options(config.archive.url, parts_.secrets),
-                               parts_.secrets.data_keys, config.archive.every_ms,
-                               config.archive.renew_every_ms, config.archive.keep_ms, history});
+      node_.runtime(), archive::ArchiverOptions{bucket_options(config.archive.url, parts_.secrets),
+                                                parts_.secrets.data_keys, config.archive.every_ms,
+                                                config.archive.renew_every_ms,
+                                                config.archive.keep_ms, history, has_right_keys});
 }
 
 std::string Shop::address() const {

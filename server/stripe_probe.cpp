@@ -41,10 +41,10 @@ bool StripeProbe::run(bool is_thorough, http::HealthList& list) {
   using enum http::HealthItem::Status;
   const stripe::Exchange charges{ask(key_, "/v1/charges?limit=1")};
   if (charges.status() == 401 || charges.status() == 403) {
-    list.push_back({"stripe", failed,
-                    "Stripe refuses STRIPE_KEY (" + outcome_of(charges.http) + ").",
-                    "Copy the secret key from Stripe's dashboard. A restricted key must be able to "
-                    "read and write charges."});
+    list.push_back(
+        {"stripe", failed, "Stripe refuses STRIPE_KEY (" + outcome_of(charges.http) + ").",
+         "Set it to the secret key from Stripe's dashboard. A restricted key must be able to "
+         "read and write charges."});
     return false;
   }
   if (!charges.succeeded() && charges.status() != stripe::throttled_status) {

@@ -10,6 +10,7 @@ import time
 import unittest
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
 from aiosmtpd.smtp import AuthResult
@@ -100,7 +101,9 @@ class Health(ShopCase):
         """The names of the items that are not ok, by status. The disk is the test machine's."""
         done = subprocess.run([os.environ["USHER_BIN"], "doctor", "--node", self.address],
                               env=SECRETS, text=True, capture_output=True)
-        rows = [line.split()[:2] for line in done.stdout.splitlines() if line[0] != " "]
+        items, _, advice = done.stdout.partition("\n\n")
+        rows = [line.split()[:2] for line in items.splitlines() if line[0] != " "]
+        self.assertEqual("systemctl restart usher" in advice, "failed" in dict(rows))
         self.assertEqual(done.returncode, int("failed" in dict(rows)), done.stderr)
         for secret in *RIGHT.values(), *WRONG.values():
             self.assertNotIn(secret, done.stdout + self.node.log())
@@ -213,6 +216,18 @@ class Health(ShopCase):
             self.assertEqual(self.doctor()["failed"], ["signing_keys"])
         self.restart(sandbox)
         self.node.post("/api/payments", payment, buyer.session)
+
+    def test_a_wrong_data_key_begins_no_chain_in_the_archive(self):
+        sandbox = {"payments.gateway": "sandbox"}
+        self.restart(sandbox)
+        seller, buyer = self.sign_up("seller@example.com"), self.sign_up("buyer@example.com")
+        wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 1}]}
+        self.node.get(f"/api/orders/{self.buy(buyer, **wanted)}/tickets", buyer.session)
+        archive = Path(self.folder) / "archive"
+        chains = eventually("a chain", lambda: sorted(archive.glob("*/head")))
+        self.restart(sandbox, USHER_DATA_KEY=WRONG["USHER_DATA_KEY"])
+        eventually("the failure", lambda: self.item("backup")["status"] == "failed")
+        self.assertEqual(sorted(archive.glob("*/head")), chains)
 
 
 if __name__ == "__main__":

@@ -92,6 +92,8 @@ void Archiver::look() {
 }
 
 Result<void> Archiver::archive(std::uint32_t history) {
+  if (!options_.has_right_keys())
+    return tl::unexpected<std::string>{"USHER_DATA_KEY does not open the key that signs tickets"};
   // The chains are read first, so that none of them can be ahead of the cut.
   std::vector<Chain> chains;
   const bool surveys = !current_ || (Steady::now() >= next_survey_ && doomed_.empty());

@@ -30,6 +30,8 @@ struct ArchiverOptions {
   DurationMs keep_ms = 0;         // since a chain was last written
   // See ChainName. 0: this node is not to archive now.
   std::function<std::uint32_t()> history;
+  // False if the data keys are not the shop's. A chain under them would block a later restore.
+  std::function<bool()> has_right_keys = [] { return true; };
 };
 
 class Archiver {

@@ -114,7 +114,8 @@ Reply post_claim(Context& context, const Request&, const JsonValue& body, const 
 void add_guest_routes(Routes& routes) {
   using namespace guest_routes;
   routes.on("POST", "/api/guests", post_visitor, harmless_repeats)
-      .on("POST", "/api/guests/orders", {post_guest_order, form_body, user_or_visitor}, claims_key)
+      .on("POST", "/api/guests/orders",
+          {post_guest_order, can_issue_tickets, form_body, user_or_visitor}, claims_key)
       .on("POST", "/api/orders/:id/claim", {post_claim, json_body, signed_in, path_id<OrderId>},
           replayed_by(replay_sale));
 }
