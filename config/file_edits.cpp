@@ -18,7 +18,9 @@ constexpr std::string_view spaces = " \t\r\n", escaped_in_quotes = "\"\\`$";
 std::vector<std::string> lines_of(std::string_view file) {
   std::vector<std::string> lines;
   while (!file.empty()) {
-    const auto size = std::min(file.find('\n'), file.size() - 1) + 1;
+    // systemd also ends a line at a lone carriage return.
+    auto size = std::min(file.find_first_of("\r\n"), file.size() - 1) + 1;
+    if (file.substr(size - 1).starts_with("\r\n")) ++size;
     lines.emplace_back(file.substr(0, size));
     file.remove_prefix(size);
   }

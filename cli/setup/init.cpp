@@ -23,6 +23,7 @@ namespace fs = std::filesystem;
 
 constexpr DurationMs first_link_ms = 86'400'000;
 constexpr std::string_view example_host = "tickets.example.com";
+constexpr const char *package_data = "/var/lib/usher", *package_archive = "/var/lib/usher.archive";
 
 std::string lowered(std::string text) {
   for (char& c : text) c = lower_ascii(c);
@@ -54,8 +55,27 @@ std::string usual_form(std::string_view key, std::string answer) {
   return answer;
 }
 
-std::string fault_of_setting(const std::string& key, std::string& answer) {
+std::string fault_of_stripe_key(std::string& key) {
+  key = std::string{trimmed(key)};
+  if (key.find("_test_") == 2)
+    return "must not be a test key; those are for `usher doctor --stripe-trial`";
+  return key.starts_with("pk_") ? "must be the secret key, and this is the publishable one" : "";
+}
+
+std::string new_secret() { return to_hex(random_salt() + random_salt()); }
+
+bool has_files(const fs::path& folder) {
+  std::error_code error;
+  return !fs::is_empty(folder, error) && !error;
+}
+
+// The package's service and the Compose file can write to only one folder.
+std::string fault_of_setting(bool is_packaged, const std::string& key, std::string& answer) {
   answer = usual_form(key, answer);
+  if (key == "archive.url" && is_packaged && answer.starts_with("file://") &&
+      !(answer + '/').starts_with(std::string{"file://"} + package_archive + '/'))
+    return std::string{"must be a bucket or "} + package_archive +
+           ", because the service can write nowhere else. You can mount another disk for it";
   if (key == "server.public_url") {
     const auto url = base_url(answer);
     const bool is_name = url && url->at.host.find_first_not_of(
@@ -65,8 +85,11 @@ std::string fault_of_setting(const std::string& key, std::string& answer) {
   }
   Config scratch;
   if (apply_override(scratch, {"", key, answer})) return {};
-  return key == "accounts.single_venue" ? "must be yes or no"
-                                        : "must be " + find_setting(key)->allowed();
+  if (key == "accounts.single_venue") return "must be yes or no";
+  if (key == "payments.currency") return "must be a currency's code of three letters, such as eur";
+  if (key == "mail.smtp_url") return "must be a host and a port, such as mail.example.com:587";
+  if (key == "archive.url") return "must be a directory that begins with /, or s3://BUCKET/PREFIX";
+  return "must be " + find_setting(key)->allowed();
 }
 
 class Setup {
@@ -85,6 +108,7 @@ class Setup {
         {"E-mail address of the first operator", "--email", fault_of_address}, request_.email);
     for (const Override& setting : request_.settings) add_setting(setting);
     for (const InitSetting& setting : init_settings()) ask_for(setting);
+    const bool had_key = has_secret("STRIPE_KEY");
     ask_for_secrets();
     check();
     if (fs::create_directories(folder_))
@@ -94,7 +118,9 @@ class Setup {
 
     StripeAccount stripe{config_, secrets()};
     if (const auto known = stripe.check_key(); !known)
-      throw std::runtime_error(known.error() + ". No secret was saved. Run `usher init` again");
+      throw std::runtime_error(known.error() +
+                               (had_key ? ". That is the key in " + secrets_file().string() : "") +
+                               ". No secret was saved. Correct it, and run `usher init` again");
     save(secrets_file(), environment_, /*is_secret=*/true);
     register_at(stripe);
     if (request_.for_compose) {
@@ -145,7 +171,8 @@ class Setup {
     const std::string typed = given == request_.answers.end() ? "" : given->second;
     if (typed.empty() && has_setting(settings_, key)) return;
     const char* otherwise = key == "mail.from" ? email_.c_str() : setting.otherwise;
-    const Question question{setting.question, setting.flag, std::bind_front(fault_of_setting, key),
+    const Question question{setting.question, setting.flag,
+                            std::bind_front(fault_of_setting, request_.folder.empty(), key),
                             otherwise ? otherwise : "", otherwise != nullptr};
     add_setting({setting.flag, key, interview_.answer(question, typed)});
   }
@@ -157,17 +184,31 @@ class Setup {
     return variables.contains(name) || variables.contains(name + "_FILE");
   }
 
-  void ask_for_secret(const std::string& name, const std::string& text) {
-    if (has_secret(name)) return;
+  void ask_for_secret(const std::string& name, const std::string& text,
+                      decltype(Question::check) check = {}) {
     const char* given = std::getenv(name.c_str());
+    if (has_secret(name)) {
+      if (given && variables_in(environment_)[name] != given)
+        say(name + " is already set. To change it, edit " + secrets_file().string() + '.');
+      return;
+    }
     const Question question{
-        .text = text, .source = name, .check = {}, .is_secret = name != "AWS_REGION"};
+        .text = text, .source = name, .check = std::move(check), .is_secret = name != "AWS_REGION"};
     environment_ =
         with_variable(environment_, name, interview_.answer(question, given ? given : ""));
   }
 
+  // A new key would open neither the shop's archive nor the keys that sign its tickets.
+  [[nodiscard]] bool has_data() const {
+    constexpr std::string_view scheme = "file://";
+    const std::string& url = config_.archive.url;
+    if (request_.for_compose) return false;  // its folders are in a volume
+    return (request_.folder.empty() && has_files(package_data)) ||
+           (url.starts_with(scheme) && has_files(url.substr(scheme.size())));
+  }
+
   void ask_for_secrets() {
-    ask_for_secret("STRIPE_KEY", "Stripe's secret key, sk_live_...");
+    ask_for_secret("STRIPE_KEY", "Stripe's secret key, sk_live_...", fault_of_stripe_key);
     if (std::getenv("STRIPE_WEBHOOK_SECRET"))
       ask_for_secret("STRIPE_WEBHOOK_SECRET", "The webhook's signing secret");
     if (!config_.mail.smtp_user.empty())
@@ -177,9 +218,15 @@ class Setup {
       ask_for_secret("AWS_SECRET_ACCESS_KEY", "Secret access key of the bucket");
       ask_for_secret("AWS_REGION", "Region of the bucket, such as eu-central-1");
     }
+    if (has_data())
+      ask_for_secret("USHER_DATA_KEY",
+                     "This shop has data. Its USHER_DATA_KEY, or \"new\" if it has never had one",
+                     [](std::string& key) {
+                       key = key == "new" ? new_secret() : std::string{trimmed(key)};
+                       return std::string{};
+                     });
     for (const char* name : {"JWT_KEY", "USHER_DATA_KEY", "USHER_OPERATOR_TOKEN"})
-      if (!has_secret(name))
-        environment_ = with_variable(environment_, name, to_hex(random_salt() + random_salt()));
+      if (!has_secret(name)) environment_ = with_variable(environment_, name, new_secret());
   }
 
   // The files must be ones that the service starts with.
@@ -190,9 +237,7 @@ class Setup {
     if (config_.server.public_url.empty())
       throw std::runtime_error("server.public_url is empty in " + settings_file().string());
     if (const auto faults = check_secrets(config_, secrets(), /*production=*/true); !faults.empty())
-      throw std::runtime_error(
-          to_text(faults) +
-          "\nNothing was written. Test keys are for `usher doctor --stripe-trial`");
+      throw std::runtime_error(to_text(faults) + "\nNothing was written");
   }
 
   // ---- other programs
@@ -276,7 +321,7 @@ const std::vector<InitSetting>& init_settings() {
       {"mail.smtp_user", "--smtp-user", "User name at the mail server, if it needs one", ""},
       {"mail.from", "--mail-from", "Sender of the shop's mail", ""},
       {"archive.url", "--archive", "Directory or bucket (s3://BUCKET/PREFIX) for the archive",
-       "/var/lib/usher.archive"},
+       init_steps::package_archive},
       {"payments.stripe_publishable_key", "--stripe-publishable-key",
        "Stripe's publishable key, pk_live_..."}};
   return all;

@@ -33,7 +33,8 @@ AnId drawn() {
 
 std::string words_for(const GatewayReply& reply) {
   if (const auto* anomaly = std::get_if<Anomaly>(&reply)) return anomaly->why;
-  if (const auto* refused = std::get_if<Misconfigured>(&reply)) return refused->why;
+  if (const auto* refused = std::get_if<Misconfigured>(&reply))
+    return "Stripe refuses this key or account (" + refused->why + ")";
   if (const auto* unknown = std::get_if<Unknown>(&reply)) return unknown->why;
   if (const auto* refusal = std::get_if<RefusalReport>(std::get_if<GatewayReport>(&reply)))
     return "Stripe has refused it: " + refusal->reason;
@@ -142,6 +143,7 @@ int try_stripe(Config config) {
     out.print("failed   " + std::string{wrong.what()} + ".\n");
     return out.finish(1);
   }
+  out.print("Stripe has answered every call as Usher expects.\n");
   return out.finish(0);
 }
 

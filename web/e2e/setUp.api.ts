@@ -167,7 +167,7 @@ test('it overwrites nothing, and a repeat changes nothing', async () => {
   expect(read('usher/environment').match(/JWT_KEY/g)).toHaveLength(1);
   expect(read('usher/environment')).toContain(mine.replace('USHER_DATA_KEY=\r\n', ''));
   const before = files();
-  expect((await init({}, { STRIPE_KEY: 'sk_live_another' })).status).toBe(0);
+  expect(await init({}, { STRIPE_KEY: 'sk_live_another' })).toEqual({ status: 0, text: expect.stringContaining('STRIPE_KEY is already set') as string });
   expect(await init({ currency: 'usd' })).toEqual({
     status: 1,
     text: expect.stringContaining('payments.currency is already "eur"') as string,
@@ -177,6 +177,21 @@ test('it overwrites nothing, and a repeat changes nothing', async () => {
     1,
     1,
   ]);
+});
+
+test('a file with old Mac line ends keeps its secrets', async () => {
+  const { root, init, read } = await server();
+  writeFileSync(join(root, 'usher/environment'), `# Mine\rJWT_KEY=${'k'.repeat(40)}\r`);
+  await init();
+  expect(read('usher/environment').match(/JWT_KEY/g)).toHaveLength(1);
+});
+
+test('a shop that has data gets no new data key unasked', async () => {
+  const { root, init, read } = await server();
+  const archive = join(root, 'caddy'); // any folder with a file
+  expect(await init({ archive })).toEqual({ status: 1, text: expect.stringContaining('USHER_DATA_KEY needs an answer') as string });
+  expect((await init({ archive }, { USHER_DATA_KEY: 'd'.repeat(40) })).status).toBe(0);
+  expect(read('usher/environment')).toContain(`USHER_DATA_KEY=${'d'.repeat(40)}`);
 });
 
 test.each([
@@ -194,6 +209,8 @@ test.each([
     { STRIPE_KEY: 'sk_test_one' },
     'must not be a test key',
   ],
+  [{}, { STRIPE_KEY: 'pk_live_one' }, 'STRIPE_KEY must be the secret key'],
+  [{ archive: 'backups' }, {}, '--archive must be a directory that begins with /'],
   [{}, { STRIPE_KEY: 'sk_live_mistyped' }, 'Stripe does not know this STRIPE_KEY'],
 ])('a wrong answer is named, and no secret is saved: %#', async (flags, env, complaint) => {
   const { root, init } = await server();
