@@ -60,6 +60,24 @@ class Operators(WithOperators, FairShop):
                           if row["target"] == ben.id},
                          {"block": (ann.id, ann.email), "unblock": (None, None)})
 
+    def test_all_operators_hear_of_a_change_and_nobody_removes_their_own_account(self):
+        ann, ben = self.new_operator(), self.member()
+        acting = self.acting(ann)
+        acting.does("POST", "admin/operators", email=ben.email, reason="Hired")
+        self.assertEqual([acting.tries("DELETE", f"admin/operators/{each.id}", reason="Left")
+                          for each in (ann, ben)], ["400 invalid_parameter", "204"])
+        for person, subject in ((ann, "The shop has a new operator"), (ann, "An operator was"),
+                                (ben, "You are now an operator"), (ben, "You are no longer")):
+            self.only_mail(person, subject)
+        self.assertEqual([row["targetEmail"] for row in self.operator.does("GET", "admin/audit")
+                          if row["target"] == ben.id], [ben.email] * 2)
+
+    def test_a_recovery_link_for_a_mistyped_address_makes_no_operator(self):
+        for person in self.browser(), self.member():
+            token = self.link_for(person, "--remove-second-factor")
+            self.assertEqual(person.tries("POST", "users/link/complete", token=token),
+                             "400 invalid_link")
+
     def test_without_the_header_an_operator_is_an_ordinary_user(self):
         ann, show = self.new_operator(), self.seller.publish()
         self.assertEqual(ann.tries("POST", f"shows/{show}/cancel", reason="Fraud"), REFUSED)
@@ -99,6 +117,7 @@ class Operators(WithOperators, FairShop):
         token = self.link_for(ann, "--remove-second-factor")
         self.assertEqual([ann.tries("POST", "users/link/complete", token=token) for _ in range(2)],
                          ["200", "400 invalid_link"])
+        ann.id = lost.id
         ann.set_second_factor()
         self.assertEqual([self.acting(each).tries("GET", "admin/stats") for each in (ann, lost)],
                          ["200", REFUSED])

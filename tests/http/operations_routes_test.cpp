@@ -480,7 +480,8 @@ TEST_CASE("every operation of docs/openapi.yaml is served, and nothing else") {
   std::string path;
   for (std::string line; std::getline(file, line) && line != "components:";) {
     if (line.starts_with("  /")) path = line.substr(2, line.size() - 3);
-    if (path.starts_with("/api/admin/cluster")) continue;  // where there are other nodes
+    // Only a cluster has these.
+    if (path.starts_with("/api/admin/cluster") || path == "/api/admin/nodes") continue;
     for (const std::string method : {"get", "post", "put", "delete"}) {
       if (line != "    " + method + ":") continue;
       http::Request request;

@@ -173,9 +173,13 @@ class Conventions(RouteCase):
 
     def check_that_no_address_is_stored(self, operation):
         """An account stores its own address, so the same request without a key is the measure."""
-        keyed, plain = case_of(operation)(self), case_of(operation)(self)
-        self.assertLessEqual(copies_of_address(operation, keyed, Idempotency_Key=keyed.address),
-                             copies_of_address(operation, plain))
+        def counts():
+            keyed, plain = case_of(operation)(self), case_of(operation)(self)
+            both = (copies_of_address(operation, keyed, Idempotency_Key=keyed.address),
+                    copies_of_address(operation, plain))
+            return both if min(both) >= 0 else None
+
+        self.assertLessEqual(*eventually("counts that no compaction has lowered", counts))
 
     def check_that_the_address_is_erased(self, operation):
         call = case_of(operation)(self)

@@ -1,5 +1,6 @@
 #include "actors/market/customers/operators.hpp"
 
+#include <set>
 #include <utility>
 
 #include "actors/market/core/sealing.hpp"
@@ -42,6 +43,22 @@ Task<> add_operator(Invocation call, UserId user, bool must_be_first) {
 Task<> remove_operator(Invocation call, UserId user) {
   const ShopIdentity::Command remove = ShopIdentity::RemoveOperator{std::move(user)};
   co_await call.market.identity.change(call, remove);
+  co_return {};
+}
+
+Task<> mail_operator_change(Invocation call, MailKind kind, UserId concerned) {
+  const auto identity = co_await call.market.identity.current(call);
+  std::set<UserId> users;
+  if (identity.operators) users.insert(identity.operators->begin(), identity.operators->end());
+  users.insert(concerned);
+  const std::string name = concerned.text + ' ' + std::to_string(call.market.now());
+  for (const UserId& user : users) {
+    MailRequest request{kind, user};
+    request.quantity = user == concerned ? 1 : 0;
+    const Mail::Command queue = Mail::Queue{std::move(request)};
+    co_await call.market.outbox.ask(id_from_hash<MailId>(user.text, name), queue,
+                                    call.ask_options());
+  }
   co_return {};
 }
 

@@ -6,6 +6,7 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/task.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -24,5 +25,7 @@ Task<> remove_operator(Invocation call, UserId user);
 // Mails a failed item of the health list to every operator. However many nodes report it, each
 // operator gets one mail for the item on one day. Rejected as not_found if there is no operator.
 Task<> mail_health_failure(Invocation call, std::string item, std::string text);
+// Tells all operators, and the account that was added or removed.
+Task<> mail_operator_change(Invocation call, MailKind kind, UserId concerned);
 
 }  // namespace usher

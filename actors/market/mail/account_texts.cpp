@@ -12,6 +12,11 @@ class AccountLetter : Letter {
   [[nodiscard]] MailText text() const;
 
  private:
+  [[nodiscard]] std::string operators_list() const {
+    return line("If you did not expect this, check the operators and the audit log:") +
+           url("/operator?tab=operators");
+  }
+
   [[nodiscard]] MailText sign_in_link() const {
     const std::string end =
         token_url("/auth/link") +
@@ -148,6 +153,17 @@ MailText AccountLetter::text() const {
                   line("The operator's page shows the whole health list, and so does `usher "
                        "doctor` on the server:") +
                   url("/operator")};
+    case MailKind::operator_added:
+      if (request_.quantity == 1)
+        return {say("You are now an operator"),
+                line("You can now open the shop's control room, which needs a second factor:") +
+                    url("/operator")};
+      return {say("The shop has a new operator"), operators_list()};
+    case MailKind::operator_removed:
+      if (request_.quantity == 1)
+        return {say("You are no longer an operator"),
+                line("Your account can no longer open the shop's control room.")};
+      return {say("An operator was removed"), operators_list()};
     default:
       return sign_in_link();
   }

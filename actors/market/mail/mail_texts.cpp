@@ -613,6 +613,8 @@ MailText OrderLetter::text() const {
     case MailKind::second_factor_set:
     case MailKind::second_factor_removed:
     case MailKind::health_failed:
+    case MailKind::operator_added:
+    case MailKind::operator_removed:
       return account_text(request_, details_);
     case MailKind::transfer_sent:
       break;

@@ -127,9 +127,13 @@ Reply complete_link(Context& context, const Request& request, const JsonValue& b
   const auto known = co_await attempt(account_by_address(context, link->new_address));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const auto operator_link = operator_link_in(*link);
-  if (operator_link == OperatorLink::first) {
+  if (operator_link) {
     const auto shop = co_await context.market.identity.current(context.call_by({}));
-    if (shop.operators) co_return link_is_invalid();
+    if (operator_link == OperatorLink::first && shop.operators) co_return link_is_invalid();
+    if (operator_link == OperatorLink::recovery && !(known && shop.has_operator(known->state.user)))
+      co_return field_error(code::invalid_link,
+                            phrase("No operator has the address that this link was made for"),
+                            "token");
   }
   AccountRow account;
   if (known) {

@@ -18,6 +18,18 @@ namespace usher::http {
 namespace operator_routes {
 namespace {
 
+// The change stands even if its mail cannot be queued.
+RouteTask<> tell_operators(Context& context, MailKind kind, UserId concerned) {
+  if (context.options.sends_mail())
+    co_await attempt(mail_operator_change(context.call_by({}), kind, concerned));
+  co_return {};
+}
+
+RouteTask<bool> is_listed(Context& context, UserId user) {
+  const auto shop = co_await context.market.identity.current(context.call_by({}));
+  co_return shop.has_operator(user);
+}
+
 // GET /api/admin/operators  ->  200 | 401 | 503
 Reply list(Context& context, const Request&) {
   const auto accounts = co_await operator_accounts(context.call_by({}));
@@ -44,7 +56,9 @@ Reply add(Context& context, const Request& request, const JsonValue& body) {
         "email");
   const UserId user = account->state.user;
   co_await refuse_unless_audited(context, request, AuditAction::add_operator, user.text);
+  const bool was_listed = co_await is_listed(context, user);
   co_await add_operator(context.call_by({}), user, /*must_be_first=*/false);
+  if (!was_listed) co_await tell_operators(context, MailKind::operator_added, user);
   co_return no_content();
 }
 
@@ -54,8 +68,12 @@ Reply remove(Context& context, const Request& request) {
   if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
   const UserId user{std::string{request.path_param("id")}};
   if (!OrderId::parse(user.text)) co_return not_found();
+  if (user.text == request.verified_as)  // so the last one stays
+    co_return error_response(400, code::invalid_parameter,
+                             phrase("You cannot remove yourself. Ask another operator"));
   co_await refuse_unless_audited(context, request, AuditAction::remove_operator, user.text);
   co_await remove_operator(context.call_by({}), user);
+  co_await tell_operators(context, MailKind::operator_removed, user);
   co_return no_content();
 }
 
@@ -83,12 +101,16 @@ RouteTask<AccountRow> follow_operator_link(Context& context, const Request& requ
                                            OperatorLink link, AccountRow account) {
   const UserId user = account.state.user;
   const std::string reason = "A link from the server's command line";
-  co_await record_audit(context, request, AuditAction::add_operator, user.text, reason);
+  const bool was_listed = co_await operator_routes::is_listed(context, user);
+  const auto action = was_listed ? AuditAction::operator_link : AuditAction::add_operator;
+  co_await record_audit(context, request, action, user.text, reason);
   const auto added =
       co_await attempt(add_operator(context.call_by({}), user, link == OperatorLink::first));
   if (!added)
     co_return tl::unexpected{is(added.error(), Rejection::already_exists) ? link_is_invalid()
                                                                           : problem(added.error())};
+  if (!was_listed && link != OperatorLink::first)
+    co_await operator_routes::tell_operators(context, MailKind::operator_added, user);
   if (link != OperatorLink::recovery || !account.state.second_factor) co_return account;
   co_await record_audit(context, request, AuditAction::remove_second_factor, user.text, reason);
   const Account::Command remove = Account::SetSecondFactor{account.state.session_version, {}};

@@ -158,6 +158,12 @@ Reply take_down(Context& context, const Request& request, const Action& action,
   co_return no_content();
 }
 
+bool is_about_operator(const AuditRow& row) {
+  using enum AuditAction;
+  const AuditAction action = row.state.action;
+  return action == add_operator || action == remove_operator || action == operator_link;
+}
+
 void write_audit_row(JsonWriter& json, const AuditRow& row, const Addresses& addresses) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
       names = {"view_order",
@@ -185,10 +191,13 @@ void write_audit_row(JsonWriter& json, const AuditRow& row, const Addresses& add
                "give_back_organisation",
                "by_member",
                "add_operator",
-               "remove_operator"};
+               "remove_operator",
+               "operator_link"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
+  if (const UserId target{row.state.target}; is_about_operator(row) && addresses.contains(target))
+    json.field("targetEmail", addresses.at(target));
   if (const auto& by = row.state.by) {
     json.field("operatorId", by->text);
     if (addresses.contains(*by)) json.field("operatorEmail", addresses.at(*by));
@@ -200,8 +209,10 @@ void write_audit_row(JsonWriter& json, const AuditRow& row, const Addresses& add
 Reply list_audit(Context& context, const Request& request, const Paging& paging) {
   const auto page = co_await page_from(context.market.audit.list(paging.wanted));
   std::set<UserId> operators;
-  for (const AuditRow& row : page.rows)
+  for (const AuditRow& row : page.rows) {
     if (row.state.by) operators.insert(*row.state.by);
+    if (is_about_operator(row)) operators.insert(UserId{row.state.target});
+  }
   const auto addresses = co_await addresses_of(context.call_by({}), operators);
   const auto write = [&](JsonWriter& json, const AuditRow& row) {
     write_audit_row(json, row, addresses);

@@ -38,8 +38,6 @@ def add_operator(shop):
     for each in shop.admin("GET", "operators").json:
         shop.admin("DELETE", f"operators/{each['id']}", 204, reason="Room")
     user = shop.user()
-    shop.node.post("/api/users/confirmation/complete", {"token": shop.token(user, "Confirm")},
-                   user.session, 200)
     return Call(shop, OPERATOR, 204, body={"email": user.email, "reason": REASON},
                 other={"email": user.email, "reason": "Another"}, address=user.email,
                 read=shop.reader("/api/admin/operators", OPERATOR), wanted=[{"id": user.id}])

@@ -44,8 +44,9 @@ enum class AuditAction : std::uint8_t {
   by_member,  // see MemberAction
   add_operator,
   remove_operator,
+  operator_link,  // signed in somebody who was an operator already
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::remove_operator; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::operator_link; }
 
 // An entry of an organisation's own log.
 struct MemberAction {

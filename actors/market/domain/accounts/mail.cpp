@@ -53,7 +53,9 @@ std::string_view name_of(MailKind kind) {
                                 "organisation_notice",
                                 "tickets_redirected",
                                 "sign_in_link",
-                                "health_failed"};
+                                "health_failed",
+                                "operator_added",
+                                "operator_removed"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -73,9 +73,11 @@ enum class MailKind : std::uint8_t {
   // These two go to the mail's own address.
   tickets_redirected,  // to a guest's former address: order id, title
   sign_in_link,        // until, language; for a free order also its id, title and answer_by
-  health_failed,  // to an operator's own address: about (the item's name), title (its whole text)
+  health_failed,   // to an operator's own address: about (the item's name), title (its whole text)
+  operator_added,  // to each operator; quantity is 1 for the one concerned
+  operator_removed,  // likewise
 };
-constexpr MailKind last_of(MailKind) { return MailKind::health_failed; }
+constexpr MailKind last_of(MailKind) { return MailKind::operator_removed; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.

@@ -16,7 +16,7 @@ test('each area has its own navigation, with one way in and one way back', async
   expect(places()).toEqual(['Overview', 'Orders', 'Box office', 'Check-in', 'My shows', 'Listings', 'Promo codes', 'Audience', 'Sales and payouts', 'Invoices', 'Organisation', 'Back to the shop']);
   expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('Overview');
   await follow('Control room');
-  expect(places()).toEqual(['Orders', 'Support', 'Money', 'Mail', 'Identity', 'Events', 'Engine', 'Back to the shop']);
+  expect(places()).toEqual(['Orders', 'Support', 'Money', 'Mail', 'Identity', 'Operators', 'Events', 'Engine', 'Back to the shop']);
   await follow('Money');
   expect([window.location.search, screen.getByRole('link', { current: 'page' }).textContent]).toEqual(['?tab=money', 'Money']);
   await follow('Back to the shop');

@@ -37,6 +37,7 @@ const audit_actions = {
   give_back_organisation: 'Gave organisation back',
   add_operator: 'Added operator',
   remove_operator: 'Removed operator',
+  operator_link: 'Let an operator back in',
   accept_opening: 'Instructed to end a review',
 };
 
@@ -141,8 +142,8 @@ export function Moderation({ token, children }: { token: string; children?: Reac
       <Section title="Audit log">
         {audit.data?.length === 0 && <p className="soft">No actions so far.</p>}
         <ul className={css.rows}>
-          {audit.data?.map(({ id, action, reason, target, at, operatorEmail, operatorId }) => (
-            <Row key={id} text={`${audit_actions[action]}: ${reason}`} details={[operatorEmail ?? operatorId, target, when(at)]} />
+          {audit.data?.map(({ id, action, reason, target, targetEmail, at, operatorEmail, operatorId }) => (
+            <Row key={id} text={[[audit_actions[action], targetEmail].filter(Boolean).join(' '), reason].filter(Boolean).join(': ')} details={[operatorId && `By ${operatorEmail ?? operatorId}`, target, when(at)]} />
           ))}
         </ul>
       </Section>

@@ -47,6 +47,11 @@ export function Health({ token }: { token: string }): ReactNode {
             </Notice>
           ),
       )}
+      {count('failed') > 0 && (
+        <p className="soft">
+          The package has its settings and secrets in <code>/etc/usher</code>. After a change, run <code>sudo systemctl restart usher</code> on the server.
+        </p>
+      )}
       <details className={css.health}>
         <summary>{`Health: ${count('failed')} failed, ${count('warning')} to look at, ${count('ok')} fine`}</summary>
         <ul>
