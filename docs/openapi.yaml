@@ -1650,19 +1650,24 @@ paths:
     post:
       tags: [payments]
       operationId: createRefund
-      summary: Refund a paid order, or give free tickets back.
+      summary: Refund a paid order, or return tickets.
       description: |
         For the seller and the operator. A ticket is refunded at most once. The order stays
         `complete`. For a sale of the box office, it records money that was paid back at the counter,
         and the role `box_office` may do that too.
 
-        With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
+        With `amount` and `ticketIds`, those tickets end and only that amount goes back. With `amount`
+        alone, the tickets stay valid unless nothing of the payment is left. If the seller has
         been paid out, the money is first taken back from the seller. If that fails, a seller's refund
         is `failed` with the reason `not_covered`, and the operator's is paid from the shop's own money.
 
         The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
         then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
         tickets of the order that they hold, and gets 401 if one of them is not free.
+
+        If the show has `returnHoursBefore`, the buyer may return paid tickets in the same way, and gets
+        their price less `returnFee`. That is refused with 409 `not_returnable` after the deadline, for a
+        resale, and after an amount without tickets was refunded.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
@@ -1681,7 +1686,7 @@ paths:
                   items: {$ref: '#/components/schemas/Id'}
                   description: By default every ticket that is not refunded yet.
                 relist: {type: boolean, description: Put the tickets back on sale instead of voiding them. The default is true only for a show.}
-                amount: {type: number, exclusiveMinimum: 0, description: "Refunds this amount instead of tickets. It cannot be combined with `ticketIds`. With `relist: true`, the tickets go back on sale if nothing of the payment is left."}
+                amount: {type: number, exclusiveMinimum: 0, description: "With `ticketIds`, what goes back for them together. Otherwise it names no ticket, and with `relist: true` the tickets go back on sale if nothing of the payment is left."}
       responses:
         '201':
           description: The refund is recorded. Its `status` says how far it is.
@@ -5800,6 +5805,7 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/HealthItem'}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/payments/unsettled:
@@ -7157,6 +7163,7 @@ components:
         - `second_factor_required`: Repeat the request with a code in `secondFactor`.
         - `invalid_second_factor`: The code is wrong or was already used.
         - `second_factor_missing`: The organisation requires a second factor of its members.
+        - `not_returnable`: The show's terms do not let the buyer return these tickets.
         - `invitation_for_another`: The invitation is for another address.
         - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
         - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
@@ -7285,8 +7292,9 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity, remove_second_factor, give_back_organisation, add_operator, remove_operator]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation, refund, void_tickets, relist, correct_address, resend_tickets, erase_contact, search_orders, change_identity, remove_second_factor, give_back_organisation, add_operator, remove_operator, operator_link]}
         target: {type: string}
+        targetEmail: {type: string, description: The present address of an operator who is the target.}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
         operatorId: {type: string, description: The operator's account. Absent for the token and the command line.}
@@ -7321,7 +7329,7 @@ components:
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
             seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated,
             second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and
-            health_failed.
+            health_failed, operator_added, operator_removed.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -7495,9 +7503,10 @@ components:
         source:
           type: string
           enum: [seller, operator, holder, gateway, automatic]
-          description: "holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed."
+          description: "holder: a free ticket was given back, or the buyer returned a paid one; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed."
         createdAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it failed. `not_covered`: the seller's money did not cover it."}
+        kept: {type: number, description: Present if this much of the price of its tickets stays with the seller.}
         awaitsCover: {type: boolean, description: Present while it is not sent because the payee's money does not cover it.}
         inAnotherWay: {type: boolean, description: Present if the operator paid it outside the gateway.}
     Sale:
@@ -7911,6 +7920,8 @@ components:
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
+        returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
@@ -7923,7 +7934,8 @@ components:
         name: {type: string}
         price: {type: number}
         totalPrice: {type: number, description: 'What one ticket costs with fee and tax. Show this to buyers.'}
-        codePrice: {type: number, description: 'The same with the code. Present in the answer to a code that applies to it.'}
+        netPrice: {type: number, description: 'Present if tax is added to the order as a whole. It is the price to pay for one ticket before that tax, with its fee and any code.'}
+        codePrice: {type: number, description: '`totalPrice` with the code. Present in the answer to a code that applies to it.'}
         hidden: {type: boolean, description: 'Present if hidden. Only members and buyers with a code see it, after the others.'}
         index: {type: integer, description: 'Its number in the plan and in the form. Present if that is not its position in this list.'}
         capacity: {type: integer}
@@ -7983,6 +7995,8 @@ components:
         waitingRoom: {type: [integer, 'null']}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         resaleCapPercent: {type: [integer, 'null']}
+        returnHoursBefore: {type: integer, description: Present if buyers may return tickets.}
+        returnFee: {type: number}
         offerMinutes: {type: integer}
         seats: {type: integer}
         capacity: {type: integer, description: 'Seats and general admission places.'}
@@ -8035,6 +8049,8 @@ components:
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
+        returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
@@ -8089,6 +8105,8 @@ components:
         waitingRoom: {type: [integer, 'null']}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         resaleCapPercent: {type: [integer, 'null']}
+        returnHoursBefore: {type: integer, description: Present if buyers may return tickets.}
+        returnFee: {type: number}
         offerMinutes: {type: integer}
         seats: {type: integer}
         capacity: {type: integer}
@@ -8590,6 +8608,14 @@ components:
         withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
+        returnTerms:
+          type: object
+          description: Present while the show takes this ticket back from its buyer.
+          required: [until, refund, fee]
+          properties:
+            until: {type: string, format: date-time}
+            refund: {type: number}
+            fee: {type: number}
     DoorTicket:
       type: object
       required: [id, title, status, orderId, codeId]

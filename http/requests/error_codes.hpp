@@ -142,6 +142,7 @@ inline constexpr ErrorCode seat_not_movable{"seat_not_movable"};
 inline constexpr ErrorCode invalid_contact{"invalid_contact"};
 inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
 inline constexpr ErrorCode invalid_message{"invalid_message"};
+inline constexpr ErrorCode not_returnable{"not_returnable"};
 inline constexpr ErrorCode not_relistable{"not_relistable"};
 inline constexpr ErrorCode account_required{"account_required"};
 inline constexpr ErrorCode address_not_changeable{"address_not_changeable"};

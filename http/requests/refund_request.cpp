@@ -74,12 +74,10 @@ tl::expected<RefundRequest, Complaint> read_refund_request(const JsonValue& body
   if (!tickets) return tl::unexpected{tickets.error()};
   refund.tickets = *std::move(tickets);
   if (const auto field = body.find("amount")) {
-    if (!refund.tickets.empty())
-      return refund_error(phrase("An amount cannot be combined with ticketIds"), "amount");
     const auto amount = refund_amount(*field, limits);
     if (!amount) return tl::unexpected{amount.error()};
     refund.amount = *amount;
-    if (!relist) refund.relist = false;
+    if (!relist && refund.tickets.empty()) refund.relist = false;
   }
   return refund;
 }

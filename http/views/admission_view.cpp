@@ -1,5 +1,7 @@
 #include "http/views/admission_view.hpp"
 
+#include <algorithm>
+
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
@@ -39,6 +41,21 @@ std::string_view listing_status_name(const Ticket::State& ticket) {
 
 bool is_restricted_by(const Ticket::State& ticket, Ticket::Restriction cause) {
   return ticket.valid_code() && ticket.restriction.as_optional() == cause;
+}
+
+// A gift and a resold ticket are not returned.
+void write_return_terms(JsonWriter& json, const Pass& pass, const ShowSummary::Returns& terms,
+                        const Currency& currency) {
+  const Ticket::State& ticket = pass.ticket;
+  const Money price = ticket.listing.price;
+  const bool is_resold = !ticket.resales.empty() && ticket.resales.back().to == pass.order;
+  if (!terms.is_open || pass.status != Pass::Status::valid || price == Money{} || is_resold ||
+      ticket.sale()->transferred)
+    return;
+  const Money fee = std::min(terms.fee, price);
+  json.key("returnTerms").begin_object().field("until", iso_time(terms.until));
+  json.key("refund").raw(to_decimal({price.minor - fee.minor}, currency));
+  json.key("fee").raw(to_decimal(fee, currency)).end_object();
 }
 
 void write_ticket_seat(JsonWriter& json, const Ticket::State& ticket) {
@@ -100,6 +117,7 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
     if (is_restricted_by(ticket, Ticket::Restriction::dispute)) json.field("disputed", true);
     if (ticket.resale && ticket.resale->is_closing) json.field("withdrawalPending", true);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
+    if (show && show->returns) write_return_terms(json, pass, *show->returns, currency);
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
     if (const auto limit = ticket.resale_limit(by_payout, percent))
       json.key("resaleLimit").raw(to_decimal(*limit, currency));

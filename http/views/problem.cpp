@@ -209,6 +209,9 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
       return ShopAnswer{409, code::not_relistable,
                         phrase("Only a void ticket that was not used can go back on sale, unless a "
                                "reseller sold it or its show is cancelled")};
+    case Rejection::not_returnable:
+      return ShopAnswer{409, code::not_returnable,
+                        phrase("These tickets cannot be returned here. Please contact the seller")};
     case Rejection::partly_refunded:
       return ShopAnswer{
           400, code::refund_too_large,

@@ -245,13 +245,14 @@ void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& 
   json.key("ticketIds").array(refund.tickets, [](JsonWriter& out, const TicketId& id) {
     out.text(id.hex());
   });
-  json.field("source", refund_source(refund.origin));
+  json.field("source", refund_source(refund.by_buyer ? Refund::Origin::holder : refund.origin));
 }
 
 void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
   write_refund_facts(json.begin_object(), refund, currency);
   json.field("createdAt", iso_time(refund.at));
   if (refund.origin == Refund::Origin::manual) json.field("inAnotherWay", true);
+  if (refund.kept) write_money(json, "kept", *refund.kept, currency);
   if (refund.awaits_cover) json.field("awaitsCover", true);
   if (!refund.failure.empty()) json.field("reason", refund.failure);
   json.end_object();

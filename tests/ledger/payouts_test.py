@@ -121,6 +121,14 @@ class Holding(LedgerShop):
         self.assertEqual([self.transfers(self.seller), self.listed("debts", ticket)],
                          [[(95, 95)], []])
 
+    def test_a_seller_in_debt_cannot_close_the_account_until_that_is_paid(self):
+        self.cancel_after_the_payout()
+        with self.assertRaisesRegex(AssertionError, "You owe the shop money"):
+            self.seller.close_account()
+        self.run_payouts()
+        self.assert_results(0, 0, 0, 0)
+        self.seller.close_account()
+
     def test_later_proceeds_pay_a_debt_without_a_reversal(self):
         self.cancel_after_the_payout()
         self.instruct(self.buy_listing(self.ben), "release")

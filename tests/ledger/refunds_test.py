@@ -87,7 +87,7 @@ class AmountsAndVoiding(Refunding):
     def test_an_invalid_amount_refunds_nothing(self):
         [ticket] = self.book(self.ann)
         for body in ({"amount": 0}, {"amount": -1}, {"amount": 0.001}, {"amount": "ten"},
-                     {"amount": 1e30}, {"amount": 1, "ticketIds": [ticket["id"]]}):
+                     {"amount": 1e30}, {"amount": 100.01, "ticketIds": [ticket["id"]]}):
             self.assertEqual(self.refund(ticket, **body)[:3], "400", body)
         for person in (self.ann, self.ben, self.visitor):
             self.assertEqual(self.refund(ticket, person, amount=1), "401 not_authorized")

@@ -266,3 +266,40 @@ test('an open page shows a raised quota, and crawlers get schema.org data', asyn
   await seller.send('PUT', `/api/shows/${id}`, sized(2));
   await sees(visitor.page, '1 left');
 });
+
+test('a buyer pays the total that the page shows, and returns a ticket for a fee', async () => {
+  const [seller, sellerApi] = await house.signedIn('seller');
+  const [buyer, buyerApi] = await house.signedIn('buyer', phone);
+  await sellerApi.send('PUT', '/api/seller/invoice-details', { name: 'Town Theatre', address: 'Bonn', timeZone: 'UTC' });
+  const id = await publish(sellerApi, { taxRate: 7, taxIncluded: false, categories: [{ name: 'Floor', price: 12.5, capacity: 9 }] });
+  await seller.goto(`/shows/${id}/manage?tab=rules`);
+  await fill(seller.page, { 'Returns close': '48', 'Return fee': '2,50' });
+  await press(seller.page, 'Save changes');
+  await sees(seller.page, 'Saved.');
+  await inspect(seller.page, 'returns-rules');
+
+  await buyer.goto(`/shows/${id}`);
+  await sees(buyer.page, 'You can return tickets until 48 hours before the start. A fee of $2.50 is kept for each.');
+  for (let i = 0; i < 2; i++) await buyer.page.getByRole('button', { name: /more.*Floor/i }).click();
+  await inspect(buyer.page, 'returns-show');
+  await press(buyer.page, 'Reserve 2 tickets for $26.75');
+  await buyer.page.waitForURL('**/orders/*');
+  const orderId = new URL(buyer.page.url()).pathname.split('/').at(-1);
+  await buyerApi.send('POST', '/api/payments', { orderId, token: 'tok_visa' });
+  await buyer.goto(`/orders/${orderId}`);
+  await buyer.page.getByRole('button', { name: 'Return for a refund' }).first().click();
+  await sees(buyer.page, '$10.88 goes back to the card that you paid with. The seller keeps a fee of $2.50.');
+  await inspect(buyer.page, 'returns-form');
+  await press(buyer.page, 'Return the ticket');
+  await sees(buyer.page, 'No longer valid');
+  await inspect(buyer.page, 'returns-done');
+
+  await seller.goto(`/office/orders/${orderId}`);
+  await press(seller.page, 'Refund…');
+  await fill(seller.page, { 'Fee to keep': '20' });
+  await sees(seller.page, 'Enter less than $13.37.');
+  await fill(seller.page, { 'Fee to keep': '1.37' });
+  await inspect(seller.page, 'returns-staff');
+  await press(seller.page, 'Refund $12.00');
+  await expect.poll(() => sellerApi.send('GET', `/api/orders/${orderId}/payment`)).toMatchObject({ total: 26.75, refunded: 22.88, net: 3.87 });
+});

@@ -3,13 +3,14 @@
 #include <algorithm>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/ledger/books.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
 
 namespace {
 
-// Leaves out those that are already returned. The order checks that the rest are free.
+// Leaves out those that are already returned. The order checks that the rest may go back.
 Answered<std::vector<TicketId>> tickets_to_give_back(const std::vector<Pass>& passes,
                                                      const std::vector<TicketId>& named) {
   std::vector<TicketId> tickets;
@@ -39,8 +40,14 @@ Task<Seen<Order>> give_back(Invocation call, OrderId id, RefundRequest request) 
   const auto passes = co_await market.admission.passes_of(id, call.user(), call.deadline());
   auto tickets = co_await tickets_to_give_back(passes, request.tickets);
   if (tickets.empty()) co_return order;
+  const auto costs_money = [&](const LineItem& item) {
+    return item.price != Money{} && std::ranges::count(tickets, item.ticket) > 0;
+  };
+  const bool is_paid = std::ranges::any_of(order.state->items(), costs_money);
+  if (is_paid && call.user() != order.state->buyer) co_return rejected_as(Rejection::not_owner);
   const RefundRequest checked{request.id, call.user(), std::move(tickets), /*relist=*/true,
                               /*by_holder=*/true};
+  if (is_paid) co_return co_await refund_order(call, id, checked);
   co_return co_await market.payments.refund(id, checked, call.deadline());
 }
 

@@ -1,4 +1,4 @@
-// A holder returns free tickets, so that somebody else can have their places.
+// A holder returns free tickets, or a buyer returns paid ones on the show's terms.
 #pragma once
 
 #include "actors/market/core/task.hpp"
@@ -8,7 +8,8 @@ namespace usher {
 
 // Without tickets in the request, it returns all that the caller holds of the order. They always go
 // back on sale. Answers as PaymentService::refund does. Rejections: not_owner unless the caller
-// holds the tickets and all are free, address_unconfirmed, ticket_used and resale_in_progress.
+// holds the tickets and may return them, not_returnable, address_unconfirmed, ticket_used and
+// resale_in_progress.
 Task<Seen<Order>> give_back(Invocation call, OrderId id, RefundRequest request);
 
 }  // namespace usher

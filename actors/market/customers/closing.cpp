@@ -7,7 +7,10 @@
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/memberships.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/ledger/payouts.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
@@ -63,10 +66,20 @@ activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
   co_return co_await activity::change_ticket(call, ticket.id, end);
 }
 
+// The operator may give up a debt. Test payments leave none in a live shop.
+activity::Step require_no_debt(Invocation call, UserId seller) {
+  if (call.caller.is_operator || !all_nodes_read_release_0_4()) co_return {};
+  const auto sums = co_await sums_of(call, seller, call.market.ledger.gateway().mode());
+  if (sums.all[LedgerAccount::receivable] + sums.all[LedgerAccount::payable] <= 0) co_return {};
+  co_return rejected_as(Rejection::account_in_use,
+                        phrase("You owe the shop money for refunds or chargebacks. Please contact "
+                               "the shop to settle that first"));
+}
+
 activity::Step require_nothing_on_sale(Invocation call, UserId seller) {
   co_await activity::each_listing(call, seller, require_unreserved);
   co_await activity::each_show(call, seller, require_over);
-  co_return {};
+  co_return co_await require_no_debt(call, seller);
 }
 
 activity::Step erase_contact(Invocation call, UserId /*buyer*/, OrderRow order) {

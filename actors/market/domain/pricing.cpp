@@ -13,10 +13,13 @@ std::int64_t with_added_tax(std::int64_t amount, const Pricing& pricing) {
   return amount + rounded_share(amount, static_cast<std::int64_t>(pricing.tax->rate), whole_rate);
 }
 
+std::int64_t with_added_fee(std::int64_t price, const Pricing& pricing) {
+  return price + (pricing.fee.is_added ? pricing.fee.amount.minor : 0);
+}
+
 std::int64_t total_for(std::int64_t price, const Pricing& pricing, std::int64_t step) {
   if (price <= 0) return 0;
-  const std::int64_t fee = pricing.fee.is_added ? pricing.fee.amount.minor : 0;
-  return rounded_share(with_added_tax(price + fee, pricing), 1, step) * step;
+  return rounded_share(with_added_tax(with_added_fee(price, pricing), pricing), 1, step) * step;
 }
 
 }  // namespace
@@ -40,7 +43,8 @@ PricedTicket price_ticket(Money price, const Pricing& pricing, const Discount& d
     if (total < discount.grid.least.minor) total = 0;
   }
   const std::int64_t fee = std::min(total, with_added_tax(pricing.fee.amount.minor, pricing));
-  return {{total}, {.discount = {full - total}, .fee = {fee}}};
+  const std::int64_t net = total == 0 ? 0 : with_added_fee(price.minor - off, pricing);
+  return {{total}, {.discount = {full - total}, .fee = {fee}}, {net}};
 }
 
 Money tax_in(Money gross, std::uint64_t rate) {

@@ -37,6 +37,9 @@ struct Pricing {
   std::optional<SalesTax> tax = {};
   BookingFee fee = {};
   PriceGrid grid = {};
+
+  // Added tax is rounded once for the order, unless each ticket must be on a coarser grid.
+  [[nodiscard]] bool adds_tax_to_order() const { return tax && tax->is_added && grid.step == 1; }
 };
 
 // Off each ticket's price, before a fee or tax is added. At most one of the two is set.
@@ -56,8 +59,9 @@ struct PriceParts {
 };
 
 struct PricedTicket {
-  Money total;
+  Money total;       // if it is ordered alone
   PriceParts parts;  // without the tax, which is rounded for the whole order
+  Money net;         // the total before any tax is added
 };
 
 // A ticket is free if its discount leaves less than the gateway can charge.

@@ -160,6 +160,8 @@ std::string_view name_of(Rejection rejection) {
       return "second_factor_paused";
     case Rejection::second_factor_missing:
       return "second_factor_missing";
+    case Rejection::not_returnable:
+      return "not_returnable";
     case Rejection::invitation_for_another:
       return "invitation_for_another";
   }

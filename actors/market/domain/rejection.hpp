@@ -96,7 +96,8 @@ enum class Rejection : std::uint16_t {
   second_factor_paused,
   second_factor_missing,  // the organisation requires one
   invitation_for_another,
+  not_returnable,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::invitation_for_another; }
+constexpr Rejection last_of(Rejection) { return Rejection::not_returnable; }
 
 }  // namespace usher

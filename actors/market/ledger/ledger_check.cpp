@@ -23,7 +23,8 @@ Money due_back(const OrderId& id, const Order::State& order, const LineItem& lin
   const TicketReturn* returned = order.find_return(line.ticket);
   if (is_resold || (is_current && !returned) || (returned && returned->void_reason)) return {};
   const bool will_follow = order.awaits_clearing() || ticket.called_off;
-  return is_current && will_follow && is_paid_again(order, line.ticket) ? Money{} : line.price;
+  if (is_current && will_follow && is_paid_again(order, line.ticket)) return {};
+  return {line.price.minor - kept_from_refund(order, line.ticket).minor};
 }
 
 }  // namespace

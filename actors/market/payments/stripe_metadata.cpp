@@ -142,15 +142,19 @@ void add_purpose(Form& form, const RefundPurpose& purpose) {
   add_lines(form, "metadata[lines]", purpose.lines);
   if (purpose.relist) form.emplace_back("metadata[relist]", "true");
   if (purpose.reverses_transfer) form.emplace_back("metadata[reverses]", "true");
+  if (purpose.kept) form.emplace_back("metadata[kept_minor]", std::to_string(purpose.kept->minor));
 }
 
 std::optional<RefundPurpose> read_purpose(const Json& refund) {
   const auto attempt = metadata_number(metadata_at(refund, "attempt"));
   auto lines = read_lines(refund, "lines");
   if (!attempt || !lines) return std::nullopt;
-  return RefundPurpose{*std::move(lines), metadata_at(refund, "relist") == "true",
-                       static_cast<std::uint64_t>(*attempt),
-                       metadata_at(refund, "reverses") == "true"};
+  RefundPurpose purpose{*std::move(lines), metadata_at(refund, "relist") == "true",
+                        static_cast<std::uint64_t>(*attempt),
+                        metadata_at(refund, "reverses") == "true"};
+  if (const auto kept = metadata_number(metadata_at(refund, "kept_minor")))
+    purpose.kept = Money{*kept};
+  return purpose;
 }
 
 }  // namespace usher::stripe

@@ -20,7 +20,7 @@ struct RefundRequest {
   std::vector<TicketId> tickets;  // empty: all that are not refunded yet
   bool relist = false;
   bool by_holder = false;            // set by give_back, which has checked who asks
-  std::optional<Money> amount = {};  // instead of tickets, which stay valid unless nothing is left
+  std::optional<Money> amount = {};  // for `tickets`; if none is named, the tickets stay valid
   std::optional<std::string> void_reason = {};  // voids the tickets without a refund
   UserId member = {};                           // set by refund_order, for the box office's report
   bool only_relists = false;  // puts void tickets back on sale, and refunds nothing

@@ -12,6 +12,9 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
   std::vector<std::string> categories;
   if (!show.is_taken_down)
     for (const Show::Category& category : show.categories) categories.push_back(category.name);
+  std::optional<ShowSummary::Returns> returns;
+  if (const auto until = show.returns_close_at())
+    returns = {*until, details.returns.value().fee, show.is_listed() && now < *until};
   return {.id = id,
           .seller = show.seller,
           .occasion = details.occasion(),
@@ -31,7 +34,8 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .categories = std::move(categories),
           .resale_cap_percent = details.resale_cap_percent,
           .messages = show.messages.value_or(std::vector<ShowMessage>{}),
-          .needs_account = details.needs_account.has_value()};
+          .needs_account = details.needs_account.has_value(),
+          .returns = returns};
 }
 
 }  // namespace

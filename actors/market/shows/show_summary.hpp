@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/market/core/task.hpp"
+#include "actors/market/domain/money.hpp"
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/market.hpp"
@@ -15,6 +16,12 @@
 namespace usher {
 
 struct ShowSummary {
+  struct Returns {
+    TimeMs until = 0;
+    Money fee;
+    bool is_open = false;
+  };
+
   ShowId id;
   UserId seller;
   Occasion occasion;
@@ -33,6 +40,7 @@ struct ShowSummary {
   std::optional<std::uint64_t> resale_cap_percent;
   std::vector<ShowMessage> messages = {};
   bool needs_account = false;
+  std::optional<Returns> returns = {};
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);

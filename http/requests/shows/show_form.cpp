@@ -31,6 +31,7 @@ class ShowFormReader : FormReader {
                show.description);
     kind_ == FormOf::production ? read_relative_times(show) : read_times(show);
     read_sale_rules(show);
+    read_returns(show);
     read_tax(show);
     read_fee(show);
     if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(limits_);
@@ -46,6 +47,24 @@ class ShowFormReader : FormReader {
     read_line({"address", phrase("Address")}, ShowForm::name_length_max, address, false);
     show.address.reset();
     if (!address.empty()) show.address = address;
+  }
+
+  void read_returns(Show::Details& show) {
+    constexpr DurationMs hour_ms = 3'600'000;
+    Show::ReturnTerms terms = show.returns.value_or(Show::ReturnTerms{});
+    bool is_allowed = show.returns.has_value();
+    const Field deadline{"returnHoursBefore", phrase("The deadline for returns")};
+    if (const auto node = body_.find(deadline.name)) {
+      const auto hours = whole(*node, deadline, 0, ShowForm::return_hours_max);
+      is_allowed = !is_blank(*node);
+      terms.closes_before_ms = static_cast<DurationMs>(hours.value_or(0)) * hour_ms;
+    }
+    const Money former_fee = terms.fee;
+    read_amount({"returnFee", phrase("The return fee")}, limits_, terms.fee);
+    if (!is_allowed && terms.fee != Money{} && terms.fee != former_fee)
+      complain(deadline, phrase("is required"));
+    show.returns.reset();
+    if (is_allowed) show.returns = terms;
   }
 
   void read_tax(Show::Details& show) {

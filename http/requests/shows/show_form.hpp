@@ -16,6 +16,7 @@ struct ShowForm {
   static constexpr std::uint64_t waiting_room_default = 500;
   static constexpr std::uint64_t offer_minutes_max = 7 * 24 * 60;
   static constexpr std::uint64_t resale_cap_percent_max = 1'000;
+  static constexpr std::uint64_t return_hours_max = 8'760;             // a year
   static constexpr std::uint64_t relative_minutes_max = 30 * 24 * 60;  // of a production's times
 
   Show::Details details;

@@ -6,6 +6,7 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -48,7 +49,8 @@ struct Refunder {
   Principal caller;
   std::optional<UserId> acts_for;  // the seller or the holder; nullopt: the operator
   bool is_for_show = false;
-  bool is_holder = false;  // who may only give free tickets back
+  bool is_holder =
+      false;  // who may only give free tickets back, or return them on the show's terms
 };
 
 // The use cases decide this too. Asking early puts 401 before the errors of the body.
@@ -61,14 +63,20 @@ RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
   const auto items = sale.order.state->items();
   const bool has_free_ticket = std::any_of(
       items.begin(), items.end(), [](const LineItem& item) { return item.price == Money{}; });
-  if (is_holder && (!has_free_ticket || !caller.user))
+  bool may_give_back = has_free_ticket && caller.user;
+  const Order::State& order = *sale.order.state;
+  if (is_holder && !may_give_back && order.show && caller.user == order.buyer) {
+    const auto show = co_await show_summary(context.call_by(caller), order.show->id);
+    may_give_back = show.returns.has_value();
+  }
+  if (is_holder && !may_give_back)
     co_return tl::unexpected{problem(refusal_for(caller, sale.seller).value())};
   Refunder refunder{id, caller, caller.user, sale.order.state->show.has_value(), is_holder};
   if (!is_holder && !caller.is_operator) refunder.acts_for = sale.seller;
   co_return refunder;
 }
 
-// POST /api/orders/:id/refunds {ticketIds?, relist?} | {amount}
+// POST /api/orders/:id/refunds {ticketIds?, relist?, amount?}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
 Reply post_refund(Context& context, const Request& request, const Refunder& sale,
                   const JsonValue& body) {
@@ -76,6 +84,8 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
                                              context.options.validation);
   if (refund.amount && sale.is_holder) co_return not_authorized();
   if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (refund.amount && !refund.tickets.empty() && !all_nodes_read_release_0_5())
+    co_return problem(awaits_upgrade().value());
   refund.seller = sale.acts_for;
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 

@@ -138,6 +138,10 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
   if (details.needs_account) json.field("needsAccount", true);
   json.field("offerMinutes", details.offer_ms / 60'000);
   json.field("resaleCapPercent", details.resale_cap_percent);
+  if (const auto& terms = details.returns) {
+    json.field("returnHoursBefore", terms->closes_before_ms / 3'600'000);
+    json.key("returnFee").raw(to_decimal(terms->fee, view.currency));
+  }
   write_pricing(json, view);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
   if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show.plan)));
@@ -151,8 +155,12 @@ void write_categories(JsonWriter& json, const ShowView& view) {
   for (const std::size_t i : view.categories()) {
     begin_show_category(json, view, i, quotas[i]);
     if (i != position++) json.field("index", i);
-    if (view.code && covered[i])
-      json.key("codePrice").raw(total_price_text(view, i, view.code->terms.discount));
+    const Discount discount = view.code && covered[i] ? view.code->terms.discount : Discount{};
+    if (view.code && covered[i]) json.key("codePrice").raw(total_price_text(view, i, discount));
+    if (const Pricing pricing = view.show.details.pricing(); pricing.adds_tax_to_order()) {
+      const Money net = price_ticket(view.show.categories[i].price, pricing, discount).net;
+      json.key("netPrice").raw(to_decimal(net, view.currency));
+    }
     json.end_object();
   }
   json.end_array();

@@ -39,13 +39,14 @@ struct ShowFacts {
   Cents fee = 0;          // added to each ticket that is not free
   Cents tax_percent = 0;  // without it there are no invoices
   bool adds_tax = false;
+  Cents return_fee = 0;
   bool are_prices_in_use = false;  // by an edit, or by the box office, which sells during a stop
 
   [[nodiscard]] Cents price_at(TimeMs time, const std::string& category) const {
     const auto former = former_prices.upper_bound(time);
     return (former == former_prices.end() ? prices : former->second).at(category);
   }
-  // What a buyer pays who has typed `code`, which may be empty.
+  // What a buyer pays who has typed `code`, which may be empty, before any tax is added.
   [[nodiscard]] Cents total_at(TimeMs time, const std::string& category,
                                const std::string& code) const;
 };
@@ -73,6 +74,7 @@ struct Line {
   Sale* resale = nullptr;
   bool was_resold = false;    // even if that was undone
   bool is_refunded = false;   // by name
+  Cents kept = 0;             // of its price, by that refund
   bool is_voided = false;     // with a reason, and without a refund
   bool has_ended = false;     // it admits nobody
   bool goes_back = false;     // to the reseller, as soon as it is neither reserved nor used

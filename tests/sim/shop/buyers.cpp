@@ -90,8 +90,12 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, cons
   for (ShowFacts& show : shop.books.shows)
     if (show.id == order.show->id) sale.show = &show;
   sale.payee = sale.show->seller;
+  Cents net = 0;
   for (const OrderedSeat& seat : order.show->seats) {
-    sale.lines.push_back({seat.ticket, sale.show->total_at(order.placed_at, seat.category, code)});
+    // Added tax is rounded for all lines so far, so the whole order has it rounded once.
+    net += sale.show->total_at(order.placed_at, seat.category, code);
+    const Cents tax = sale.show->adds_tax ? (net * sale.show->tax_percent + 50) / 100 : 0;
+    sale.lines.push_back({seat.ticket, net + tax - sale.total()});
     shop.expect(seat.category != "Member" || code == members_code || is_at_counter || order.resale,
                 "codes", "order " + id.hex() + " got a hidden category without its code");
   }

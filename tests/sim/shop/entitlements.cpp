@@ -35,7 +35,7 @@ Cents ShowFacts::total_at(TimeMs time, const std::string& category, const std::s
     price -= (price * 20 + 50) / 100;
   if (code == open_code && category != "Member") price -= 700;
   if (price <= 0) return 0;
-  return price + fee + (adds_tax ? ((price + fee) * tax_percent + 50) / 100 : 0);
+  return price + fee;
 }
 
 Returned JudgesBooks::returned(const Sale& sale) const {
@@ -50,11 +50,16 @@ Cents JudgesBooks::commission(Cents total, Cents gone_back) const {
 
 // Nobody gets back more than they paid.
 Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
-  if (sale.is_cancelled() || sale.is_lost || sale.was_all_returned) return sale.total();
+  if (sale.is_cancelled() || sale.is_lost) return sale.total();
+  if (sale.was_all_returned) {  // the prices are owed, but not what a refund by name has kept
+    Cents kept = 0;
+    for (const Line& line : sale.lines) kept += line.kept;
+    return sale.total() - std::max<Cents>(0, kept - returned(sale).unasked());
+  }
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
     if (line.is_refunded || line.is_passed_on)
-      due += line.price;
+      due += line.price - line.kept;
     else if (line.resale && mode == PayoutMode::off)
       due += line.resale->total();
   }

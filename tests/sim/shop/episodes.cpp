@@ -30,6 +30,8 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
   if (is_owed || sale.is_cancelled()) return choices;
   choices.insert(choices.end(), {{resell, 22},
                                  {refund_tickets, 4},
+                                 {refund_ticket_in_part, 2},
+                                 {return_ticket, 4},
                                  {refund_at_the_door, 3},
                                  {refund_amount, 3},
                                  {void_tickets, 1},

@@ -78,9 +78,11 @@ void watch_restored_refunds(Shop& shop) {
     const RefundRequest& request = refused->second;
     Sale& sale = shop.books.sales.at(charge.order);
     shop.note(sale, "a refused refund is sent after the restore");
-    if (request.amount) sale.refunded_amounts += request.amount->minor;
-    for (const std::uint64_t line : charge.refunds.back().purpose.value().lines)
-      sale.lines.at(line).is_refunded = true;
+    if (request.amount && request.tickets.empty()) sale.refunded_amounts += request.amount->minor;
+    for (const std::uint64_t position : charge.refunds.back().purpose.value().lines) {
+      Line& line = sale.lines.at(position);
+      if (!std::exchange(line.is_refunded, true)) line.kept = kept_by(request, sale, line);
+    }
   };
 }
 

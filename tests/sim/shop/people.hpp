@@ -95,6 +95,8 @@ Story play(Shop& shop, Sale& sale, Episode episode);
 
 // ---- refunds.cpp
 Story refund_tickets(Shop& shop, Sale& sale);
+Story refund_ticket_in_part(Shop& shop, Sale& sale);
+Story return_ticket(Shop& shop, Sale& sale);
 Story refund_amount(Shop& shop, Sale& sale);
 Story relist_ticket(Shop& shop, Sale& sale);
 Story void_tickets(Shop& shop, Sale& sale);
@@ -105,6 +107,8 @@ Story release_early(Shop& shop, Sale& sale);
 Story pay_debt_by_hand(Shop& shop, Sale& sale);
 [[nodiscard]] RefundRequest refund_request(Shop& shop, const Sale& sale,
                                            std::vector<TicketId> tickets);
+// Of a line that the request names.
+[[nodiscard]] Cents kept_by(const RefundRequest& request, const Sale& sale, const Line& line);
 // Sets `is_granted`, and leaves the books to the caller.
 Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_granted);
 

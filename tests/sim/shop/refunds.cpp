@@ -1,6 +1,7 @@
 // What sellers and the operator give back.
 #include <algorithm>
 
+#include "actors/market/admission/give_back.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "tests/sim/shop/people.hpp"
 
@@ -17,7 +18,7 @@ std::vector<TicketId> some_tickets(Shop& shop, Sale& sale) {
 }
 
 std::string describe(const RefundRequest& request) {
-  std::string text = request.seller ? "seller's " : "operator's ";
+  std::string text = request.by_holder ? "buyer's " : request.seller ? "seller's " : "operator's ";
   text += request.void_reason ? "void" : "refund";
   if (request.amount) text += " of " + std::to_string(request.amount->minor);
   for (const TicketId& ticket : request.tickets) text += " of " + ticket.hex();
@@ -68,7 +69,8 @@ RefundRequest refund_request(Shop& shop, const Sale& sale, std::vector<TicketId>
 Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_granted) {
   const Principal caller = caller_of(request);
   for (;;) {
-    const auto order = co_await attempt(shop.client.call(caller, refund_order, sale.id, request));
+    const auto use_case = request.by_holder ? give_back : refund_order;
+    const auto order = co_await attempt(shop.client.call(caller, use_case, sale.id, request));
     const Refund* refund =
         order ? order->state->captured_payment()->find_refund(request.id) : nullptr;
     // It grants nothing new, and may wait for the payee's money as long as the debt that it pays.
@@ -95,6 +97,51 @@ Story refund_tickets(Shop& shop, Sale& sale) {
   const Line before = sale.lines.front();
   shop.books.refund_tickets(sale, request.tickets);
   expect_unused(shop, sale, before);
+  co_return Done{};
+}
+
+Cents kept_by(const RefundRequest& request, const Sale& sale, const Line& line) {
+  if (request.by_holder) return std::min(line.price, sale.show->return_fee);
+  return request.amount ? line.price - request.amount->minor : 0;
+}
+
+Story refund_ticket_in_part(Shop& shop, Sale& sale) {
+  Line& line = any_line(shop, sale);
+  if (line.price < 2) co_return Done{};
+  RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
+  request.amount = Money{shop.dice.between(1, line.price - 1)};
+  bool is_granted = false;
+  co_await ask_for_refund(shop, sale, request, is_granted);
+  if (!is_granted) co_return Done{};
+  shop.count("ticket refunded in part");
+  const Line before = sale.lines.front();
+  line.kept = kept_by(request, sale, line);
+  shop.books.refund_tickets(sale, request.tickets);
+  expect_unused(shop, sale, before);
+  co_return Done{};
+}
+
+// Sometimes the ticket is given away or scanned at the same time.
+Story return_ticket(Shop& shop, Sale& sale) {
+  Line& line = any_line(shop, sale);
+  if (!sale.show || line.price == 0) co_return Done{};
+  RefundRequest request{shop.new_id<RefundId>(), sale.buyer, std::vector<TicketId>(1, line.ticket)};
+  request.by_holder = true;
+  shop.books.new_seller_refunds.insert(request.id);
+  bool is_granted = false;
+  const Episode rival = shop.dice.one_in(2) ? transfer_ticket : come_to_the_door;
+  Story race = shop.client.both(
+      ask_for_refund(shop, sale, request, is_granted),
+      shop.dice.one_in(3) && !line.seat->is_used ? rival(shop, sale) : shop.client.sleep(0));
+  co_await std::move(race);
+  if (!is_granted) co_return Done{};
+  shop.count("ticket returned");
+  shop.expect(
+      !sale.earlier && !line.resale && !line.seat->is_used && line.seat->holder == sale.buyer,
+      "returns",
+      "a ticket was returned that was used or not the buyer's" + shop.notes[sale.first().id]);
+  line.kept = kept_by(request, sale, line);
+  shop.books.refund_tickets(sale, request.tickets);
   co_return Done{};
 }
 

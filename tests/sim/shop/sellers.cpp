@@ -138,6 +138,8 @@ Story put_on_show(Shop& shop, bool is_seated) {
   if (is_seated) show.prices["Child"] = dice.between(600, 800);
   if (is_seated) show.prices["Member"] = dice.between(400, 600);
   if (is_seated || dice.one_in(2)) add_tax_and_fee(dice, show, details);
+  show.return_fee = is_seated ? 150 : 0;
+  details.returns = Show::ReturnTerms{0, {show.return_fee}};
 
   const Show::Create create{show.seller, details, categories_of(show, 12)};
   const std::vector<Show::SeatGroup> groups(1, Show::SeatGroup{"Adult", seat_count, {}});

@@ -38,7 +38,8 @@ const std::vector<std::string> counted_cases{
     "ordered by a guest", "order claimed", "gift accepted", "gift withdrawn", "address changed",
     "void ticket relisted", "whole refund", "ticket refunded", "amount refunded", "voided",
     "relisted", "not relisted", "refund_too_large", "refund bounced", "refund waits for funds",
-    "refund not covered", "debt advanced", "paid by hand",
+    "refund not covered", "ticket returned", "ticket refunded in part", "debt advanced",
+    "paid by hand",
     // disputes
     "dispute lost", "dispute partly lost", "dispute won", "won on appeal", "payment_disputed",
     "appeal lost", "mail tickets_restated", "mail resale_restated", "late win owed to the buyer",

@@ -923,18 +923,23 @@ export interface paths {
         get: operations["listRefunds"];
         put?: never;
         /**
-         * Refund a paid order, or give free tickets back.
+         * Refund a paid order, or return tickets.
          * @description For the seller and the operator. A ticket is refunded at most once. The order stays
          *     `complete`. For a sale of the box office, it records money that was paid back at the counter,
          *     and the role `box_office` may do that too.
          *
-         *     With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
+         *     With `amount` and `ticketIds`, those tickets end and only that amount goes back. With `amount`
+         *     alone, the tickets stay valid unless nothing of the payment is left. If the seller has
          *     been paid out, the money is first taken back from the seller. If that fails, a seller's refund
          *     is `failed` with the reason `not_covered`, and the operator's is paid from the shop's own money.
          *
          *     The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
          *     then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
          *     tickets of the order that they hold, and gets 401 if one of them is not free.
+         *
+         *     If the show has `returnHoursBefore`, the buyer may return paid tickets in the same way, and gets
+         *     their price less `returnFee`. That is refused with 409 `not_returnable` after the deadline, for a
+         *     resale, and after an amount without tickets was refunded.
          */
         post: operations["createRefund"];
         delete?: never;
@@ -4485,6 +4490,7 @@ export interface components {
          *     - `second_factor_required`: Repeat the request with a code in `secondFactor`.
          *     - `invalid_second_factor`: The code is wrong or was already used.
          *     - `second_factor_missing`: The organisation requires a second factor of its members.
+         *     - `not_returnable`: The show's terms do not let the buyer return these tickets.
          *     - `invitation_for_another`: The invitation is for another address.
          *     - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
          *     - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
@@ -4605,8 +4611,10 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity" | "remove_second_factor" | "give_back_organisation" | "add_operator" | "remove_operator";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation" | "refund" | "void_tickets" | "relist" | "correct_address" | "resend_tickets" | "erase_contact" | "search_orders" | "change_identity" | "remove_second_factor" | "give_back_organisation" | "add_operator" | "remove_operator" | "operator_link";
             target: string;
+            /** @description The present address of an operator who is the target. */
+            targetEmail?: string;
             reason: string;
             /** @description The operator's network address. */
             client: string;
@@ -4634,7 +4642,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and health_failed. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and health_failed, operator_added, operator_removed. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -4840,7 +4848,7 @@ export interface components {
             amount: number;
             ticketIds: components["schemas"]["Id"][];
             /**
-             * @description holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed.
+             * @description holder: a free ticket was given back, or the buyer returned a paid one; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed.
              * @enum {string}
              */
             source: "seller" | "operator" | "holder" | "gateway" | "automatic";
@@ -4848,6 +4856,8 @@ export interface components {
             createdAt: string;
             /** @description Why it failed. `not_covered`: the seller's money did not cover it. */
             reason?: string;
+            /** @description Present if this much of the price of its tickets stays with the seller. */
+            kept?: number;
             /** @description Present while it is not sent because the payee's money does not cover it. */
             awaitsCover?: boolean;
             /** @description Present if the operator paid it outside the gateway. */
@@ -5351,6 +5361,10 @@ export interface components {
             offerMinutes?: number | string | null;
             /** @description Of the original price. 0 forbids resale. */
             resaleCapPercent?: number | string | null;
+            /** @description Buyers may return unused tickets until so many hours before the start. Null forbids that. */
+            returnHoursBefore?: number | string | null;
+            /** @description What the seller keeps of each returned ticket. It needs `returnHoursBefore`. */
+            returnFee?: number | string | null;
             /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
             taxRate?: number | string | null;
             /** @description By default true. False adds the tax to price and fee. */
@@ -5366,7 +5380,9 @@ export interface components {
             price: number;
             /** @description What one ticket costs with fee and tax. Show this to buyers. */
             totalPrice?: number;
-            /** @description The same with the code. Present in the answer to a code that applies to it. */
+            /** @description Present if tax is added to the order as a whole. It is the price to pay for one ticket before that tax, with its fee and any code. */
+            netPrice?: number;
+            /** @description `totalPrice` with the code. Present in the answer to a code that applies to it. */
             codePrice?: number;
             /** @description Present if hidden. Only members and buyers with a code see it, after the others. */
             hidden?: boolean;
@@ -5435,6 +5451,9 @@ export interface components {
             /** @description Only accounts with a confirmed address can buy. */
             needsAccount?: boolean;
             resaleCapPercent: number | null;
+            /** @description Present if buyers may return tickets. */
+            returnHoursBefore?: number;
+            returnFee?: number;
             offerMinutes: number;
             seats: number;
             /** @description Seats and general admission places. */
@@ -5503,6 +5522,10 @@ export interface components {
             offerMinutes?: number | string | null;
             /** @description Of the original price. 0 forbids resale. */
             resaleCapPercent?: number | string | null;
+            /** @description Buyers may return unused tickets until so many hours before the start. Null forbids that. */
+            returnHoursBefore?: number | string | null;
+            /** @description What the seller keeps of each returned ticket. It needs `returnHoursBefore`. */
+            returnFee?: number | string | null;
             /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
             taxRate?: number | string | null;
             /** @description By default true. False adds the tax to price and fee. */
@@ -5569,6 +5592,9 @@ export interface components {
             /** @description Only accounts with a confirmed address can buy. */
             needsAccount?: boolean;
             resaleCapPercent?: number | null;
+            /** @description Present if buyers may return tickets. */
+            returnHoursBefore?: number;
+            returnFee?: number;
             offerMinutes?: number;
             seats?: number;
             capacity?: number;
@@ -6112,6 +6138,13 @@ export interface components {
             /** @enum {string} */
             resalePaidBy?: "payout" | "refund";
             resaleLimit?: number;
+            /** @description Present while the show takes this ticket back from its buyer. */
+            returnTerms?: {
+                /** Format: date-time */
+                until: string;
+                refund: number;
+                fee: number;
+            };
         };
         DoorTicket: {
             id: components["schemas"]["Id"];
@@ -9375,7 +9408,7 @@ export interface operations {
                     ticketIds?: components["schemas"]["Id"][];
                     /** @description Put the tickets back on sale instead of voiding them. The default is true only for a show. */
                     relist?: boolean;
-                    /** @description Refunds this amount instead of tickets. It cannot be combined with `ticketIds`. With `relist: true`, the tickets go back on sale if nothing of the payment is left. */
+                    /** @description With `ticketIds`, what goes back for them together. Otherwise it names no ticket, and with `relist: true` the tickets go back on sale if nothing of the payment is left. */
                     amount?: number;
                 };
             };
@@ -15401,6 +15434,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };

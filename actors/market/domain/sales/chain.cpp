@@ -73,6 +73,10 @@ std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::Stat
     return std::nullopt;
   if (ticket.is_being_resold()) return Rejection::resale_in_progress;
   if (by_holder && ticket.admission) return Rejection::ticket_used;
+  // The money goes to the buyer, who may just have given the ticket away.
+  const bool is_given_away = ticket.sale()->holder.value_or(before.buyer) != before.buyer;
+  if (by_holder && is_given_away && after.captured_payment()->refunds.back().by_buyer)
+    return Rejection::not_owner;
   return std::nullopt;
 }
 

@@ -156,14 +156,16 @@ struct Order {
     bool by_operator = false;
     std::vector<TicketId> tickets = {};  // empty: all that are not refunded yet
     bool relist = false;
-    AddedField<bool, 13> by_holder = {};  // then it names its tickets, and all must be free
-    AddedField<Money, 13> amount = {};    // instead of tickets
+    AddedField<bool, 13> by_holder = {};           // then it names its tickets; see `return_fee`
+    AddedField<Money, 13> amount = {};             // for the named tickets, or else for none
     AddedField<std::string, 13> void_reason = {};  // voids the tickets, and refunds nothing
     // The allocator updates the tickets in the same transaction.
     AddedField<bool, 13> is_cleared = {};
     AddedField<UserId, 13> member = {};  // who asks, for a sale at the box office
     // True or empty: puts the named void tickets back on sale. Only from the allocator.
     AddedField<bool, 13> only_relists = {};
+    // For each ticket. Without it, a holder can return only free ones. Only from the allocator.
+    AddedField<Money, 14> return_fee = {};
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is
@@ -676,7 +678,7 @@ struct Order {
     bool sold = false;
     TimeMs ended_at = 0;
     bool relist = false;  // then `ended_at` is the time of the return
-    bool voids = false;   // likewise
+    bool voids = false;   // likewise; with `relist`, a part of the price has not gone back
     bool operator==(const TellTicket&) const = default;
   };
   struct TellSeats {  // replaces TellTicket for a show; the allocator applies all in one append

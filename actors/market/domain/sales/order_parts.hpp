@@ -57,6 +57,8 @@ struct OrderedShow {
 
   // Rounds the tax once, for the total, and spreads it over the seats.
   void add_tax(std::uint64_t rate);
+  // The same for prices that do not include it. Equal seats may then differ by a minor unit.
+  void add_tax_on_top(std::uint64_t rate);
 };
 
 // A ticket of the order is exchanged for another seat at the same price.

@@ -4,6 +4,7 @@
 
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "base/invariant.hpp"
 
 namespace usher {
 namespace {
@@ -41,6 +42,7 @@ Refund unknown_refund(const OrderChange& change, const RefundReport& report) {
   refund.id = report.id;
   refund.origin = Refund::Origin::shop_operator;
   refund.relist = report.purpose->relist;
+  refund.kept = report.purpose->kept;
   if (report.purpose->attempt != 0) refund.attempt = report.purpose->attempt;
   const auto items = change.order().items();
   for (const std::uint64_t line : report.purpose->lines)
@@ -211,7 +213,8 @@ TimeMs next_return_time(const OrderChange& change) {
 }
 
 RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
-  RefundPurpose purpose{{}, refund.relist, refund.attempt.value_or(0), refund.reverses_transfer};
+  RefundPurpose purpose{
+      {}, refund.relist, refund.attempt.value_or(0), refund.reverses_transfer, refund.kept};
   // If a restore loses the resale, the ticket goes on sale and the rest of its price is owed. The
   // refund itself pays a debt and promises nothing, because the ticket may be resold again by then.
   if (refund.origin == Refund::Origin::resale) {
@@ -318,7 +321,7 @@ bool reaches_resold_prices(const OrderChange& change, const Refund& refund) {
 // Returns the price of the requested tickets.
 Money choose_tickets(const Order::State& order, const Order::Payment& payment,
                      const Order::RequestRefund& request, Refund& refund) {
-  const Money debt = request.by_holder ? Money{} : unsent_debt(order, payment);
+  const Money debt = request.by_holder || request.amount ? Money{} : unsent_debt(order, payment);
   Money prices;
   refund.amount = debt;
   for (const LineItem& item : order.items()) {
@@ -344,6 +347,38 @@ Money choose_tickets(const Order::State& order, const Order::Payment& payment,
         !refund.names(item.ticket) && (refund.attempt || !order.find_resale(item.ticket)))
       refund.tickets.push_back(item.ticket);
   return prices;
+}
+
+// A ticket cannot return more than earlier amounts have left of its price. A resale that goes back
+// to its reseller leaves nobody a reason to keep a part.
+std::optional<Rejection> refund_only(Money amount, const Order::State& order, Money prices,
+                                     Refund& refund) {
+  const std::vector<Money> left = kept_by_line(order);
+  const auto items = order.items();
+  Money most;
+  for (std::size_t line = 0; line < items.size(); ++line)
+    if (refund.names(items[line].ticket)) most.minor += left[line].minor;
+  if (amount <= Money{} || amount > std::min(most, refund.amount))
+    return Rejection::refund_too_large;
+  if (amount < prices && order.resale && order.resale->by_payout) return Rejection::not_returnable;
+  refund.amount = amount;
+  if (amount < prices) refund.kept = Money{prices.minor - amount.minor};
+  return std::nullopt;
+}
+
+// The seller's terms grant it, so it follows the rules of a seller's refund.
+std::optional<Rejection> return_for_fee(Money fee, const Order::State& order, Money prices,
+                                        Refund& refund) {
+  const Order::Payment& payment = *order.captured_payment();
+  if (order.resale || payment.counter() || has_returned_an_amount(order, payment) ||
+      refund.amount < prices)
+    return Rejection::not_returnable;
+  for (const LineItem& item : order.items())
+    if (refund.names(item.ticket)) refund.amount.minor -= std::min(fee, item.price).minor;
+  if (refund.amount < prices) refund.kept = Money{prices.minor - refund.amount.minor};
+  refund.origin = Refund::Origin::seller;
+  refund.by_buyer = true;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -475,21 +510,29 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
   if (request.by_holder) refund.origin = Refund::Origin::holder;
   if (payment->counter()) refund.member = request.member;
-  if (request.amount) {
+  if (request.amount && request.by_holder) return reject(Rejection::not_owner);
+  if (request.amount && request.tickets.empty()) {
     Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
     if (!request.by_operator) most.minor -= resold_prices(order).minor;
-    if (request.by_holder) return reject(Rejection::not_owner);
     if (*request.amount <= Money{} || *request.amount > most)
       return reject(Rejection::refund_too_large);
     refund.amount = *request.amount;
   } else {
     const Money prices = choose_tickets(order, *payment, request, refund);
-    if (request.by_holder && (prices != Money{} || request.tickets.empty()))
+    const bool is_return = request.by_holder && prices != Money{};
+    if ((request.by_holder && request.tickets.empty()) || (is_return && !request.return_fee))
       return reject(Rejection::not_owner);
-    const bool are_free = prices == Money{} && !refund.tickets.empty();
+    // The amount is meant for all the named tickets.
+    if (request.amount && refund.tickets.size() < request.tickets.size()) return change.finish();
+    const auto why = request.amount ? refund_only(*request.amount, order, prices, refund)
+                     : is_return    ? return_for_fee(*request.return_fee, order, prices, refund)
+                                    : std::nullopt;
+    if (why) return reject(*why);
+    const bool are_free = prices == refund.kept.value_or(Money{}) && !refund.tickets.empty();
     if (refund.amount == Money{} && !are_free && !payment->has_dispute_in(Dispute::Status::lost))
       return change.finish();
   }
+  INVARIANT(refund.amount >= Money{} && refund.amount <= refundable(order, *payment));
   if (is_disputed(*payment)) return reject(Rejection::payment_disputed);
   if (reaches_resold_prices(change, refund)) return reject(Rejection::partly_refunded);
   if (payment->refunds.size() >= Order::refunds_max + items.size() - 1)

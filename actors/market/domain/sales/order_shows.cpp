@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
 
@@ -34,6 +35,21 @@ void OrderedShow::add_tax(std::uint64_t rate) {
     PriceParts parts = seats[i].parts.value_or(PriceParts{});
     parts.tax = taxes[i];
     if (parts != PriceParts{}) seats[i].parts = parts;
+  }
+}
+
+void OrderedShow::add_tax_on_top(std::uint64_t rate) {
+  tax_rate = rate;
+  std::int64_t net = 0;
+  std::int64_t tax = 0;
+  for (OrderedSeat& seat : seats) {
+    net += seat.price.minor;
+    PriceParts parts = seat.parts.value_or(PriceParts{});
+    parts.tax.minor = rounded_share(net, static_cast<std::int64_t>(rate), whole_tax_rate) - tax;
+    tax += parts.tax.minor;
+    seat.price.minor += parts.tax.minor;
+    parts.fee = std::min(parts.fee, seat.price);
+    if (parts != PriceParts{}) seat.parts = parts;
   }
 }
 
@@ -82,8 +98,11 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
   TellSeats tell{state.show->id, {}, state.resale.has_value()};
   for (const OrderedSeat& seat : state.show->seats)
     tell.tickets.push_back({seat.ticket, state.status == Status::complete, state.ended_at});
-  for (const TicketReturn& returned : state.returns)
-    if (!returned.to_reseller) tell.tickets.push_back(outcome_of_return(returned));
+  for (const TicketReturn& returned : state.returns) {
+    if (returned.to_reseller) continue;
+    tell.tickets.push_back(outcome_of_return(returned));
+    if (kept_from_refund(state, returned.ticket) != Money{}) tell.tickets.back().voids = true;
+  }
   return tell;
 }
 

@@ -86,6 +86,8 @@ struct Refund {
   AddedField<UserId, 13> member = {};  // who paid it out at the box office
   // True or empty. It came from the dashboard, and failed after the whole payment had gone back.
   AddedField<bool, 13> has_ended_sale = {};
+  AddedField<Money, 14> kept = {};     // of the prices of `tickets`; it stays with the payee
+  AddedField<bool, 14> by_buyer = {};  // true or empty: a return, which the seller's terms allow
   bool operator==(const Refund&) const = default;
 
   [[nodiscard]] bool is_accepted() const {
@@ -180,6 +182,7 @@ struct RefundPurpose {
   bool relist = false;
   std::uint64_t attempt = 0;  // Refund::attempt, or 0
   bool reverses_transfer = false;
+  AddedField<Money, 14> kept = {};
   bool operator==(const RefundPurpose&) const = default;
 };
 struct RefundReport {

@@ -66,7 +66,7 @@ ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
 
 std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line) {
   if (is_promised(payment, line.ticket) || is_forfeited(order, line.ticket))
-    return line.price.minor;
+    return line.price.minor - kept_from_refund(order, line.ticket).minor;
   if (const TicketResale* resale = order.find_resale(line.ticket))
     return resale->by_payout ? 0 : std::min(resale->price, line.price).minor;
   const TicketReturn* returned = order.find_return(line.ticket);
@@ -266,6 +266,23 @@ bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::is_standing_request(refund) && refund.names(ticket);
   });
+}
+
+// The first request decides, because a later one only repeats a refund that has bounced.
+Money kept_from_refund(const Order::State& order, const TicketId& ticket) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return {};
+  const auto refund = std::ranges::find_if(payment->refunds, [&](const Refund& each) {
+    return position_rules::is_standing_request(each) && each.names(ticket);
+  });
+  if (refund == payment->refunds.end() || !refund->kept) return {};
+  std::vector<Money> prices;
+  std::size_t position = 0;
+  for (const LineItem& line : order.items()) {
+    if (line.ticket == ticket) position = prices.size();
+    prices.push_back(refund->names(line.ticket) ? line.price : Money{});
+  }
+  return std::min(spread(*refund->kept, prices)[position], prices[position]);
 }
 
 bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket) {

@@ -562,6 +562,11 @@ TimeMs Show::State::sale_closes_at() const {
 
 TimeMs Show::State::trade_ends_at() const { return std::max(details.starts_at, sale_closes_at()); }
 
+std::optional<TimeMs> Show::State::returns_close_at() const {
+  if (!details.returns) return std::nullopt;
+  return details.starts_at - details.returns->closes_before_ms;
+}
+
 std::string Show::Details::searchable_text() const {
   return title + ' ' + venue + ' ' + address.value_or("") + ' ' + description;
 }

@@ -44,6 +44,12 @@ struct Show {
   static constexpr std::uint64_t plan_pieces_max = 512;
   static constexpr std::string_view removed_title = "Removed by the operator";
 
+  // On which buyers may return unused tickets that they still hold.
+  struct ReturnTerms {
+    DurationMs closes_before_ms = 0;  // the start
+    Money fee = {};                   // for each ticket
+    bool operator==(const ReturnTerms&) const = default;
+  };
   struct Details {
     std::string title;
     std::string description;
@@ -65,6 +71,7 @@ struct Show {
     AddedField<PriceGrid, 13> grid = {};  // set with either
     AddedField<StoredPicture, 13> picture = {};
     AddedField<bool, 13> needs_account = {};  // true or empty: with a confirmed address
+    AddedField<ReturnTerms, 14> returns = {};
     bool operator==(const Details&) const = default;
     [[nodiscard]] Pricing pricing() const;
     [[nodiscard]] Occasion occasion() const;
@@ -350,6 +357,7 @@ struct Show {
     [[nodiscard]] TimeMs sale_closes_at() const;
     // The start or the end of the sale, whichever is later. Resales end then.
     [[nodiscard]] TimeMs trade_ends_at() const;
+    [[nodiscard]] std::optional<TimeMs> returns_close_at() const;  // nullopt: it takes none
     [[nodiscard]] Status status(TimeMs now) const;
   };
 

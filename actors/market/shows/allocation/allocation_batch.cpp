@@ -7,6 +7,23 @@
 #include "actors/market/shows/allocation/order_terms.hpp"
 
 namespace usher {
+namespace allocation_steps {
+namespace {
+
+// The ticket remembers an order that has left a fee with the seller, so that a cancellation of the
+// show finds that order and refunds the fee.
+Ticket::Command command_for(const OrderId& order, const Order::TellTicket& tell,
+                            const Ticket::State* ticket) {
+  Ticket::Command command = ticket_command(order, tell);
+  if (!tell.relist || !tell.voids || !ticket) return command;
+  const bool is_full = ticket->void_sales && ticket->void_sales->size() >= Ticket::void_sales_max;
+  const bool is_void = ticket->sale() && ticket->sale()->voided;
+  if (!is_full && !is_void) std::get<Ticket::Relist>(command).was_void = true;
+  return command;
+}
+
+}  // namespace
+}  // namespace allocation_steps
 
 std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
   if (const auto* settle = std::get_if<Allocator::Settle>(&command))
@@ -76,7 +93,9 @@ void AllocationBatch::settle_and_plan() {
   now_ = clock_.now_ms();
   for (const Allocator::Settle* settle : settles_)
     for (const auto& tell : settle->outcome.tickets)
-      stage_ticket(tell.ticket, ticket_command(settle->order, tell));
+      stage_ticket(tell.ticket,
+                   allocation_steps::command_for(
+                       settle->order, tell, transaction_.seen<Ticket>(tell.ticket).state.get()));
   call_off_tickets();
   follow_tickets();
   plan_offers();

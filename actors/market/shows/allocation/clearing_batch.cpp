@@ -6,6 +6,7 @@
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "actors/market/shows/local_time.hpp"
 
 namespace usher {
 namespace {
@@ -193,7 +194,14 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
   request.is_cleared = true;
   if (request.only_relists) return relist(id, std::move(request));
   const OrderState before = order(id);
+  const Show::State* show = request.by_holder && stock_ ? &stock_->inventory.show() : nullptr;
+  const auto closes_at = show ? show->returns_close_at() : std::nullopt;
+  if (closes_at && now_ < *closes_at) request.return_fee = show->details.returns.value().fee;
   const auto after = after_refund(*before, request, now_);
+  if (!after && after.error() == Rejection::not_owner && closes_at)
+    return rejected_as(Rejection::not_returnable,
+                       phrase("Tickets could be returned until {0}",
+                              time_phrase(*closes_at, show->details.time_zone)));
   if (!after) return rejected_as(after.error());
   for (const LineItem& line : before->items())
     if (const auto why = why_not_taken_back(id, *before, *after, line.ticket, *ticket(line.ticket),

@@ -6,7 +6,8 @@
 namespace usher {
 
 bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold, TimeMs now) {
-  if (hold.counter) return show.is_listed() && now < show.details.occasion().end();
+  if (hold.counter)
+    return show.is_listed() && now < show.details.occasion().end() + late_counter_sales_ms_max;
   return hold.grant && hold.grant->terms.opens_presale &&
          show.status(now) == Show::Status::scheduled;
 }
@@ -52,10 +53,13 @@ OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold
     if (grant && covered[pick.category]) discount = grant->terms.discount;
     if (counter && counter->sale.tender == Tender::complimentary) discount = {.percent = 100};
     const PricedTicket priced = price_ticket(seat.price, pricing, discount);
-    seat.price = priced.total;
+    seat.price = pricing.adds_tax_to_order() ? priced.net : priced.total;
     if (priced.parts != PriceParts{}) seat.parts = priced.parts;
   }
-  if (pricing.tax) ordered.add_tax(pricing.tax->rate);
+  if (pricing.adds_tax_to_order())
+    ordered.add_tax_on_top(pricing.tax.value().rate);
+  else if (pricing.tax)
+    ordered.add_tax(pricing.tax->rate);
   if (grant) ordered.code = grant->code;
   if (hold && hold->counting) {
     ordered.counting = hold->counting;

@@ -7,6 +7,9 @@
 
 namespace usher {
 
+// For so long after a show, the box office can still enter what the door has taken.
+inline constexpr DurationMs late_counter_sales_ms_max = DurationMs{31} * 86'400'000;
+
 [[nodiscard]] bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold,
                                           TimeMs now);
 // A code must apply to one of the places, so that no use of it is wasted.

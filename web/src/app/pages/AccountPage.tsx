@@ -6,7 +6,7 @@ import { Page, PageHead, Panel } from '@/components/Page';
 import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
 import { OtherWaysIn } from '@/features/accounts/Recovery';
 import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
-import { useCurrentUser } from '@/lib/session';
+import { useConfig, useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 
 export const SignInPage = () => <AccountPage mode="signin" />;
@@ -17,6 +17,7 @@ function AccountPage({ mode }: { mode: AccountMode }) {
   const to = safeReturn(search.get('to'));
   const user = useCurrentUser();
   const { sendsMail } = useShop();
+  const { singleVenue } = useConfig();
   const [first] = useState(user);
   const other = mode === 'signin' ? 'signup' : 'signin';
   const title = mode === 'signin' ? t`Welcome back` : t`Come on in`;
@@ -24,7 +25,7 @@ function AccountPage({ mode }: { mode: AccountMode }) {
   if (first === null && user) return <Redirect to={to} />;
   return (
     <Page title={mode === 'signin' ? t`Sign in` : t`Sign up`} narrow>
-      <PageHead title={title} lead={mode === 'signin' ? t`Sign in to buy and sell.` : t`An e-mail address and a password are all you need to buy and sell.`} />
+      <PageHead title={title} lead={singleVenue ? t`An account keeps your tickets in one place.` : mode === 'signin' ? t`Sign in to buy and sell.` : t`An e-mail address and a password are all you need to buy and sell.`} />
       {search.has('closed') && !user && <Notice title={t`Your account is closed.`} />}
       <Panel>
         <AccountForm mode={mode} returnTo={to} />

@@ -14,6 +14,7 @@ import { TicketGrid } from '@/features/tickets/TicketGrid';
 import css from '@/features/tickets/TicketGrid.module.css';
 import { default_search, programme_path, type TicketSearch, type TicketSort } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
+import { useConfig } from '@/lib/session';
 import { earlyPages } from '../later';
 
 const programme_fresh_ms = 2_000;
@@ -43,6 +44,7 @@ export function ListPage() {
   const shows = useInfiniteQuery({ ...showListQuery(filter ? `${programme_path}&${filter}` : programme_path), staleTime: programme_fresh_ms, refetchInterval: programme_poll_ms, placeholderData: keepPreviousData, enabled: hasShows });
   const listed = useInfiniteQuery({ ...ticketListQuery(search), placeholderData: keepPreviousData, enabled: hasShows });
   const hasTickets = !hasPeriod && (listed.hasNextPage || listed.failureReason !== null || listed.data?.pages.some(({ rows }) => rows.length > 0));
+  const { singleVenue } = useConfig();
 
   const title = hasShows ? t`What’s on` : t`Tickets for sale`;
   const sorts = <SortChoice search={search} onChange={change} />;
@@ -50,7 +52,7 @@ export function ListPage() {
   const nothing = hasPeriod ? <Empty title={t`No shows found`} action={<Button onClick={clear}>{t`Show all tickets`}</Button>} /> : tickets;
   return (
     <Page title={q ? t`“${q}”: tickets for sale` : title}>
-      <PageHead title={title} lead={hasShows ? t`Pick a date, choose your seats, and pay once.` : t`Straight from the people who have them.`}>
+      <PageHead title={title} lead={hasShows || singleVenue ? t`Pick a date, choose your seats, and pay once.` : t`Straight from the people who have them.`}>
         {!hasShows && <LiveDot />}
       </PageHead>
       <ListToolbar search={search} onChange={change}>

@@ -12,7 +12,7 @@ import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { tidyPrice } from '@/lib/price';
-import type { Pass } from '@/lib/schema';
+import type { Pass, Refund } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './admission.module.css';
 import { GiftForm } from './GiftForm';
@@ -21,12 +21,14 @@ const actionWords = () => ({
   resale: { submit: t`Offer for resale`, about: t`The buyer gets a new code, and yours stops working.` },
   code: { submit: t`Issue a new ticket code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
   giveBack: { submit: t`Give the ticket back`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
+  return: { submit: t`Return the ticket`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
 });
 
 const doneMessages = () => ({
   resale: t`The ticket is offered for resale.`,
   code: t`The ticket has a new code.`,
   giveBack: t`The ticket was given back.`,
+  return: t`The ticket was returned. The refund is on its way.`,
 });
 
 const paymentNotes = () => ({
@@ -35,7 +37,7 @@ const paymentNotes = () => ({
   giver: t`The price is refunded to the card that bought this ticket, which may not be yours.`,
 });
 
-export type Action = 'gift' | 'resale' | 'code' | 'giveBack';
+export type Action = 'gift' | 'resale' | 'code' | 'giveBack' | 'return';
 
 interface Props {
   pass: Pass;
@@ -48,6 +50,11 @@ export function ActionForm({ action, all, ...props }: Props & { action: Action; 
   return action === 'gift' ? <GiftForm pass={props.pass} all={all} /> : <ChangeForm {...props} action={action} />;
 }
 
+async function giveBack({ orderId, id }: Pass): Promise<void> {
+  const refund = await once<Refund>(`give-back:${orderId}:${id}`, `/api/orders/${orderId}/refunds`, { ticketIds: [id] });
+  if (refund.status === 'failed') throw new Error(t`The refund could not be made, so the ticket stays yours. Please contact the seller.`);
+}
+
 function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Action, 'gift'> }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
@@ -56,7 +63,7 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
   const bodies = { resale: { price: tidyPrice(text, currency) }, code: {} };
   const { mutate, error, isPending } = useMutation({
     mutationFn: async () => {
-      if (action === 'giveBack') await once(`give-back:${pass.orderId}:${pass.id}`, `/api/orders/${pass.orderId}/refunds`, { ticketIds: [pass.id] });
+      if (action === 'giveBack' || action === 'return') await giveBack(pass);
       // Not retried: after a lost response, the reloaded ticket shows what happened.
       else await send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] });
     },
@@ -71,6 +78,11 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
   const input = { value: text, onChange: (event: { target: HTMLInputElement }) => setText(event.target.value) };
   return (
     <Form label={label} error={error} onSubmit={() => mutate()}>
+      {action === 'return' && pass.returnTerms && (
+        <p>
+          {t`${{ amount: money(pass.returnTerms.refund, currency) }} goes back to the card that you paid with.`} {pass.returnTerms.fee > 0 && t`The seller keeps a fee of ${{ fee: money(pass.returnTerms.fee, currency) }}.`}
+        </p>
+      )}
       <p>{words.about}</p>
       <ErrorNotice error={error} fields={['price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
       {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}`} errors={fieldErrors(error, 'price')} {...input} />}

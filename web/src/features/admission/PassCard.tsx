@@ -21,7 +21,7 @@ import { QrCode } from '@/components/QrCode';
 
 const ActionForm = lazy(async () => ({ default: (await patiently(() => import('./ActionForm'))).ActionForm }));
 
-const actionLabels = () => ({ gift: t`Give away`, resale: t`Resell`, code: t`Replace ticket code`, giveBack: t`Give back` });
+const actionLabels = () => ({ gift: t`Give away`, resale: t`Resell`, code: t`Replace ticket code`, giveBack: t`Give back`, return: t`Return for a refund` });
 
 const passStates = () => ({
   valid: t`Admits one person, once. Keep the code private.`,
@@ -46,6 +46,7 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
   const isOffered = pass.status === 'on_resale';
   const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 || guestToken() ? ['gift', 'code'] : ['gift', 'resale', 'code'];
   if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
+  if (pass.returnTerms && !pass.disputed) actions.push('return');
   const isReserved = pass.beingResold ?? pass.withdrawalPending;
   const isHeld = isReserved ?? pass.beingRefunded;
   const { show, voidReason: reason } = pass;

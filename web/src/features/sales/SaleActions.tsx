@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm, type Question } from '@/components/CommandForm';
+import { Field } from '@/components/Field';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { money, ticketNumber } from '@/lib/format';
@@ -103,14 +104,24 @@ export function TicketRefund({ only, onDone, ...props }: Props & { only?: Item; 
   const [relist, setRelist] = useState(sale.showId !== undefined);
   const refund = useMutation({ mutationFn: useRefund(props), onSuccess: onDone });
   const isPartial = chosen.length < tickets.length;
-  const amount = refundOf(sale, chosen, currency.decimals);
+  const [keptText, setKept] = useState('');
+  const whole = refundOf(sale, chosen, currency.decimals);
+  const mayKeep = whole > 0 && sale.owed === 0 && !sale.operatorRefunds && chosen.length > 0;
+  const kept = mayKeep && keptText.trim() ? Number(readPrice(keptText, currency) ?? NaN) : 0;
+  const isKeptWrong = kept !== 0 && !(kept > 0 && kept < whole);
+  const amount = isKeptWrong ? whole : Number((whole - kept).toFixed(currency.decimals));
   const takesTicket = tickets.some(isValid);
   const endsOthers = tickets.some((item) => isValid(item) && !chosen.includes(item)) && endsAllTickets(sale, amount, currency.decimals);
-  const submit = (): void => refund.mutate({ relist, ticketIds: isPartial ? chosen.map(({ ticketId }) => ticketId) : undefined });
+  const submit = (): void => refund.mutate({ relist, ticketIds: isPartial || kept > 0 ? chosen.map(({ ticketId }) => ticketId) : undefined, amount: kept > 0 ? amount : undefined });
   return (
     <>
       <RefundSource {...props} />
       {choice}
+      {mayKeep && (
+        <div className={css.narrow}>
+          <Field label={t`Fee to keep`} hint={t`Optional. For the chosen tickets together.`} affix={signOf(currency)} inputMode="decimal" autoComplete="off" value={keptText} errors={isKeptWrong ? [t`Enter less than ${{ most: money(whole, currency) }}.`] : []} onChange={({ target }) => setKept(target.value)} />
+        </div>
+      )}
       <div className={css.actions}>
         {takesTicket && !sale.operatorRefunds && (
           <label className={css.choice}>
@@ -118,7 +129,7 @@ export function TicketRefund({ only, onDone, ...props }: Props & { only?: Item; 
             <span>{t`Put the ticket back on sale`}</span>
           </label>
         )}
-        <Button look="danger" disabled={isPartial && chosen.length === 0} busy={refund.isPending} onClick={submit}>
+        <Button look="danger" disabled={isKeptWrong || (isPartial && chosen.length === 0)} busy={refund.isPending} onClick={submit}>
           {amount === 0 && chosen.length > 0 ? t`Take back, with nothing to refund` : t`Refund ${{ amount: money(amount, currency) }}`}
         </Button>
       </div>

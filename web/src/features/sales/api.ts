@@ -49,7 +49,7 @@ export async function startOnboarding(country: string, organisation: string | un
 }
 
 /** Without `ticketIds`, it is the rest of the sale. */
-export type RefundRequest = { relist: boolean; ticketIds?: string[] } | { amount: number; relist?: boolean };
+export type RefundRequest = { relist: boolean; ticketIds?: string[]; amount?: number } | { amount: number; relist?: boolean };
 
 // A request is the operator's with `bearer`, and otherwise the signed-in seller's.
 const by = (bearer: string | undefined): Options => (bearer ? { bearer, own: false } : {});

@@ -31,7 +31,7 @@ import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
 import { isPresale, type Offer, offersFor, offersOf, takesCode } from './offers';
-import { fullPriceOf, includedText, priceToPay } from './prices';
+import { fullPriceOf, includedText, priceToPay, returnText, totalOf } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
 import { type Cart, forgetCart, shareCart, useCart } from './useCart';
@@ -78,7 +78,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
   const wanted = { ...cart, seats: cart.seats.filter(({ index }) => requested.has(index) || !isLost(live?.bits, index)) };
   const count = sumOf(offers, (offer) => countOf(wanted, offer));
   const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(wanted, offer));
-  const amount = sumOf(offers, (offer) => priceToPay(offer) * countOf(wanted, offer));
+  const amount = totalOf(show, offers.map((offer) => [offer, countOf(wanted, offer)]), currency);
   const total = amount === 0 ? t`Free` : money(amount, currency);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
   const mostWithCode = show.code?.maxTickets ?? Infinity;
@@ -99,6 +99,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
           {offers.map((offer) => hasPlaces(offer) && <Quantity key={offer.name} {...shop} cart={wanted} offer={offer} />)}
         </ul>
         {included && <p className={css.small}>{included}</p>}
+        {show.returnHoursBefore !== undefined && <p className={css.small}>{returnText(show, currency)}</p>}
         {seated > 1 && (
           <label className={css.check}>
             <input type="checkbox" checked={cart.together} onChange={(event) => change({ together: event.target.checked })} />

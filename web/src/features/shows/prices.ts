@@ -1,5 +1,5 @@
 // What a buyer pays for a ticket, and what that includes.
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type Currency, formatCount, money } from '@/lib/format';
 import type { Show, ShowCategory } from './api';
 
@@ -9,6 +9,20 @@ export const fullPriceOf = ({ totalPrice, price }: ShowCategory): number => tota
 export const priceToPay = (category: ShowCategory): number => category.codePrice ?? fullPriceOf(category);
 
 const whole_rate = 100_000; // a rate has three decimals
+
+/** What an order of these categories and quantities costs. Added tax is rounded once for the order. */
+export function totalOf({ taxRate }: Pick<Show, 'taxRate'>, lines: [ShowCategory, number][], { decimals }: Currency): number {
+  const unit = 10 ** decimals;
+  const minor = lines.reduce((sum, [category, count]) => sum + Math.round((category.netPrice ?? priceToPay(category)) * unit) * count, 0);
+  const rate = lines.some(([{ netPrice }]) => netPrice !== undefined) ? Math.round((taxRate ?? 0) * 1000) : 0;
+  return (minor + Math.round((minor * rate) / whole_rate)) / unit;
+}
+
+export function returnText({ returnHoursBefore: hours, returnFee = 0 }: Pick<Show, 'returnHoursBefore' | 'returnFee'>, currency: Currency): string | null {
+  if (hours === undefined) return null;
+  const until = hours === 0 ? t`You can return tickets until the start.` : plural({ count: hours }, { one: 'You can return tickets until # hour before the start.', other: 'You can return tickets until # hours before the start.' });
+  return returnFee > 0 ? `${until} ${t`A fee of ${{ fee: money(returnFee, currency) }} is kept for each.`}` : until;
+}
 
 /** The fee is named with its tax, as the order names it. */
 export function includedText({ taxRate, taxIncluded = true, bookingFee = 0 }: Pick<Show, 'taxRate' | 'taxIncluded' | 'bookingFee'>, currency: Currency): string | null {

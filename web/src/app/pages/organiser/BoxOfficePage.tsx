@@ -11,6 +11,7 @@ import { useStaffSale } from '@/features/sales/api';
 import { OwedSales } from '@/features/sales/OwedSales';
 import { SaleCard } from '@/features/sales/SaleCard';
 import type { Show } from '@/features/shows/api';
+import { serverNow } from '@/lib/clock';
 import type { Sale } from '@/lib/schema';
 import { ChosenShow } from './ChosenShow';
 import { Permitted } from './Permitted';
@@ -20,7 +21,9 @@ import { useSeatTitles } from './seats/useSeatTitles';
 // Only the show itself says how many places its hidden categories have left.
 const show_poll_ms = 10_000;
 
-const isOpen = (show: Show): boolean => show.status !== 'draft' && show.status !== 'cancelled' && !hasEnded(show);
+const late_sales_ms_max = 31 * 86_400_000;
+
+const isOpen = (show: Show): boolean => show.status !== 'draft' && show.status !== 'cancelled' && serverNow() < Date.parse(show.endsAtUtc ?? show.startsAtUtc) + late_sales_ms_max;
 
 export function BoxOfficePage(): ReactNode {
   return (
@@ -49,7 +52,13 @@ function Takings(): ReactNode {
 function Customer({ show }: { show: Show }): ReactNode {
   const [sold, setSold] = useState<Sale>();
   if (sold) return <LastSale sold={sold} onNext={() => setSold(undefined)} />;
-  return isOpen(show) ? <Counter show={show} onSold={setSold} /> : <Notice tone="wait">{t`The box office sells a show from its publication until it ends or is cancelled.`}</Notice>;
+  if (!isOpen(show)) return <Notice tone="wait">{t`The box office sells a show from its publication until 31 days after its end, unless it is cancelled.`}</Notice>;
+  return (
+    <>
+      {hasEnded(show) && <Notice tone="wait">{t`This show is over. Enter only what the door has already taken for it. The sale counts for today.`}</Notice>}
+      <Counter show={show} onSold={setSold} />
+    </>
+  );
 }
 
 function LastSale({ sold, onNext }: { sold: Sale; onNext: () => void }): ReactNode {

@@ -44,6 +44,8 @@ const fieldLabels = () => ({
   waitingRoom: t`Waiting room`,
   offerMinutes: t`Waiting-list offers`,
   resaleCapPercent: t`Resale cap`,
+  returnHoursBefore: t`Returns close`,
+  returnFee: t`Return fee`,
 });
 
 const fieldHints = () => ({
@@ -61,6 +63,8 @@ const fieldHints = () => ({
   waitingRoom: t`How many may shop at once. Empty: no waiting room.`,
   offerMinutes: t`Minutes for which an offer is reserved. Empty: a day.`,
   resaleCapPercent: t`Percent of the original price. Empty: no cap. 0 forbids resale.`,
+  returnHoursBefore: t`Hours before the start. Empty: buyers cannot return paid tickets themselves.`,
+  returnFee: t`What you keep of each returned ticket. Empty: nothing.`,
 } as Record<string, string>);
 
 type Name = keyof ReturnType<typeof fieldLabels>;
@@ -86,13 +90,13 @@ function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): obj
     const isRenamed = storedName !== name && show?.categories.some((each) => each.name === storedName);
     return { name, price: tidyPrice(price, currency), capacity, sharesWith, hidden, formerName: isRenamed ? storedName : undefined };
   });
-  const pricing = { taxRate: edits.taxRate?.trim(), bookingFee: edits.bookingFee && tidyPrice(edits.bookingFee, currency) };
+  const pricing = { taxRate: edits.taxRate?.trim(), bookingFee: edits.bookingFee && tidyPrice(edits.bookingFee, currency), returnFee: edits.returnFee && tidyPrice(edits.returnFee, currency) };
   return { ...edits, ...Object.fromEntries(minutes), ...pricing, categories };
 }
 
 export type ShowFormPart = 'details' | 'rules' | 'prices';
 
-const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent'];
+const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent', 'returnHoursBefore', 'returnFee'];
 
 /** Without `part`, it has all fields. */
 export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; part?: ShowFormPart; onUnsaved?: OnUnsaved }) {
@@ -163,6 +167,8 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
         {field('waitingRoom', { inputMode: 'numeric' })}
         {field('offerMinutes', { inputMode: 'numeric' })}
         {field('resaleCapPercent', { inputMode: 'numeric' })}
+        {field('returnHoursBefore', { inputMode: 'numeric' })}
+        {field('returnFee', { inputMode: 'decimal', value: edits.returnFee ?? (show?.returnFee ? inField(show.returnFee.toFixed(currency.decimals)) : '') })}
       </div>
       <Check checked={edits.needsAccount ?? show?.needsAccount ?? false} onChange={({ target }) => setEdits({ ...edits, needsAccount: target.checked })}>{t`Sell only to accounts with a confirmed e-mail address`}</Check>
     </>

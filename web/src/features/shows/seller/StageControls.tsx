@@ -21,6 +21,7 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
   if (wasRefused && unsaved.length === 0) setRefused(false);
   const move = useMutation({
     mutationFn: (action: Action) => command<Show>('POST', `/api/shows/${show.id}/${action}`, {}),
+    onMutate: () => show.version,
     onSuccess: (moved) => client.setQueryData(showKey(show.id), moved),
   });
   const button = (action: Action, label: string) => (
@@ -47,7 +48,7 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
           {unsaved.join(' ')}
         </Notice>
       )}
-      <ErrorNotice error={move.error} actions={approvalAction(move.error)} />
+      {move.context === show.version && <ErrorNotice error={move.error} actions={approvalAction(move.error)} />}
     </>
   );
 }

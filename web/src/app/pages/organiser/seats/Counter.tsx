@@ -14,8 +14,9 @@ import { type Hall, type Seat, ticketIdOf } from '@/features/shows/map/hall';
 import { nameWithKind } from '@/features/shows/map/kinds';
 import { Stepper } from '@/features/shows/Stepper';
 import { useRequestedSeats } from '@/features/shows/useRequestedSeats';
+import { priceToPay, totalOf } from '@/features/shows/prices';
 import { announce } from '@/lib/announce';
-import { money } from '@/lib/format';
+import { type Currency, money } from '@/lib/format';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { SeatPicker } from './SeatPicker';
@@ -32,18 +33,19 @@ interface Cart {
 
 const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
 
-function basketOf({ categories }: Show, cart: Cart, hall: Hall | undefined, priceOf: (category: ShowCategory) => number): Basket {
+function basketOf(show: Show, cart: Cart, hall: Hall | undefined, withCode: (category: ShowCategory) => ShowCategory, currency: Currency): Basket {
   const basket: Basket = { items: [], count: 0, total: 0 };
-  for (const each of categories) {
+  const lines: [ShowCategory, number][] = [];
+  for (const each of show.categories) {
     const category = each.name;
     const quantity = cart.quantities.get(category) ?? 0;
     const ticketIds = hall ? cart.places.filter((place) => place.category === category).map(({ seat }) => ticketIdOf(hall, seat)) : [];
     if (ticketIds.length > 0) basket.items.push({ category, ticketIds });
     if (quantity > 0) basket.items.push({ category, quantity, together: cart.together });
     basket.count += quantity + ticketIds.length;
-    basket.total += (quantity + ticketIds.length) * priceOf(each);
+    lines.push([withCode(each), quantity + ticketIds.length]);
   }
-  return basket;
+  return { ...basket, total: totalOf(show, lines, currency) };
 }
 
 export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => void }): ReactNode {
@@ -53,12 +55,12 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
   const [cart, setCart] = useState<Cart>({ quantities: new Map(), places: [], together: true });
   const chosen = useMemo(() => cart.places.map(({ seat }) => seat), [cart.places]);
   const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? ''));
-  const priceOf = ({ name, totalPrice, price }: ShowCategory): number => code.applied?.categories.find((each) => each.name === name)?.codePrice ?? totalPrice ?? price;
-  const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceOf(category), currency)}` : '');
+  const withCode = (category: ShowCategory): ShowCategory => code.applied?.categories.find((each) => each.name === category.name && each.codePrice !== undefined) ?? category;
+  const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceToPay(withCode(category)), currency)}` : '');
   // A seat that somebody else has taken stays in the list, but is neither counted nor sold.
   const requested = useRequestedSeats(`counter:${show.id}`, seats.hall);
   const wanted = cart.places.filter(({ seat }) => requested.has(seat.index) || seats.stateOf(seat) !== 'taken');
-  const basket = basketOf(show, { ...cart, places: wanted }, seats.hall, priceOf);
+  const basket = basketOf(show, { ...cart, places: wanted }, seats.hall, withCode, currency);
   const room = order_tickets_max - basket.count;
   const add = (seat: Seat): void => {
     const own = named(seats.hall?.categories[seat.category]);
