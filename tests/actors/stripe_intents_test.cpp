@@ -216,7 +216,7 @@ TEST_CASE("a refund takes back the transfer and returns the fee") {
 TEST_CASE("a refund carries its purpose, unless its key was used before the books were opened") {
   auto request = call_to(Endpoint::create_refund);
   request.payment.books = Books{};
-  request.purpose = {{}, true, 2};
+  request.purpose = {.relist = true, .attempt = 2, .kept = Money{200}};
   for (std::size_t line = 0; line < Order::tickets_max; ++line)
     request.purpose.lines.push_back(line);
   const Json refund = object("refund", "re_1", "succeeded");

@@ -80,7 +80,13 @@ test('the guide’s five commands give a shop that lacks only its operator', asy
   ].flatMap(([, block = '']) => block.split('\n'));
   expect(more).toEqual([]);
   await succeeds(install);
-  expect((await shell(`${init} --email ${owner.email} --host ${host} --currency eur --smtp localhost --archive /mnt/backup`)).text).toContain('the service can write nowhere else');
+  expect(
+    (
+      await shell(
+        `${init} --email ${owner.email} --host ${host} --currency eur --smtp localhost --archive /mnt/backup`,
+      )
+    ).text,
+  ).toContain('the service can write nowhere else');
   const answers = [
     owner.email,
     host,

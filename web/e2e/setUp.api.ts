@@ -167,7 +167,10 @@ test('it overwrites nothing, and a repeat changes nothing', async () => {
   expect(read('usher/environment').match(/JWT_KEY/g)).toHaveLength(1);
   expect(read('usher/environment')).toContain(mine.replace('USHER_DATA_KEY=\r\n', ''));
   const before = files();
-  expect(await init({}, { STRIPE_KEY: 'sk_live_another' })).toEqual({ status: 0, text: expect.stringContaining('STRIPE_KEY is already set') as string });
+  expect(await init({}, { STRIPE_KEY: 'sk_live_another' })).toEqual({
+    status: 0,
+    text: expect.stringContaining('STRIPE_KEY is already set') as string,
+  });
   expect(await init({ currency: 'usd' })).toEqual({
     status: 1,
     text: expect.stringContaining('payments.currency is already "eur"') as string,
@@ -189,7 +192,10 @@ test('a file with old Mac line ends keeps its secrets', async () => {
 test('a shop that has data gets no new data key unasked', async () => {
   const { root, init, read } = await server();
   const archive = join(root, 'caddy'); // any folder with a file
-  expect(await init({ archive })).toEqual({ status: 1, text: expect.stringContaining('USHER_DATA_KEY needs an answer') as string });
+  expect(await init({ archive })).toEqual({
+    status: 1,
+    text: expect.stringContaining('USHER_DATA_KEY needs an answer') as string,
+  });
   expect((await init({ archive }, { USHER_DATA_KEY: 'd'.repeat(40) })).status).toBe(0);
   expect(read('usher/environment')).toContain(`USHER_DATA_KEY=${'d'.repeat(40)}`);
 });

@@ -49,7 +49,8 @@ export function Health({ token }: { token: string }): ReactNode {
       )}
       {count('failed') > 0 && (
         <p className="soft">
-          The package has its settings and secrets in <code>/etc/usher</code>. After a change, run <code>sudo systemctl restart usher</code> on the server.
+          The package has its settings and secrets in <code>/etc/usher</code>. After a change, run{' '}
+          <code>sudo systemctl restart usher</code> on the server.
         </p>
       )}
       <details className={css.health}>
