@@ -44,9 +44,10 @@ void add_init(CommandSet& all) {
       ->option_text("ADDRESS");
   take_settings(command, request.settings, "Add another setting; repeatable");
   take_folder(command, request.folder);
-  auto* const caddy =
-      command->add_option("--caddy", request.caddy_folder, "Directory with Caddy's Caddyfile")
-          ->option_text("FOLDER [/etc/caddy]");
+  auto* const caddy = command
+                          ->add_option("--caddy", request.caddy_folder,
+                                       "Directory with the Caddyfile; by default /etc/caddy")
+                          ->option_text("FOLDER");
   auto* const no_caddy =
       command->add_flag("--no-caddy", request.without_caddy, "Leave the proxy to you")
           ->excludes(caddy);

@@ -54,7 +54,7 @@ function shell(line: string, input = ''): Promise<{ status: number; text: string
       ['-c', `. "$USHER_LIVE_SHELL"; ${line}`],
       { cwd: home, env },
       (error, out, err) => done({ status: Number(error?.code ?? 0), text: out + err }),
-    ).stdin?.end(input);
+    ).stdin?.end(input || undefined); // a command that reads nothing may have ended
   });
 }
 

@@ -40,7 +40,8 @@ def add_operator(shop):
     user = shop.user()
     return Call(shop, OPERATOR, 204, body={"email": user.email, "reason": REASON},
                 other={"email": user.email, "reason": "Another"}, address=user.email,
-                read=shop.reader("/api/admin/operators", OPERATOR), wanted=[{"id": user.id}])
+                read=shop.reader("/api/admin/operators", OPERATOR),
+                wanted=lambda rows: [row["id"] for row in rows].count(user.id) == 1)
 
 
 def list_operators(shop):
@@ -50,7 +51,8 @@ def list_operators(shop):
 
 
 def remove_operator(shop):
-    [operator] = list_operators(shop).wanted
+    list_operators(shop)
+    [operator] = shop.admin("GET", "operators").json
     return Call(shop, OPERATOR, 204, (operator["id"],), **WITH_REASON,
                 read=shop.reader("/api/admin/operators", OPERATOR), wanted=lambda rows: not rows)
 
