@@ -54,7 +54,8 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
   if (sale.was_all_returned) {  // the prices are owed, but not what a refund by name has kept
     Cents kept = 0;
     for (const Line& line : sale.lines) kept += line.kept;
-    return sale.total() - std::max<Cents>(0, kept - returned(sale).unasked());
+    return sale.total() -
+           std::max<Cents>(0, kept - returned(sale).unasked() - sale.refunded_amounts);
   }
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
