@@ -147,10 +147,19 @@ def stored_bytes(shop):
 
 
 def copies_of_address(operation, call, **headers):
-    """How many the request adds to the data directory."""
-    before = stored_bytes(call.shop).count(call.address.encode())
+    """How many the request adds to the data directory, with what is stored after its reply."""
+    def count():
+        return stored_bytes(call.shop).count(call.address.encode())
+
+    before, counts = count(), []
     call.check(call.send(operation, **headers))
-    return stored_bytes(call.shop).count(call.address.encode()) - before
+
+    def is_steady():
+        counts.append(count())
+        return len(counts) >= 3 and len(set(counts[-3:])) == 1
+
+    eventually("a steady count", is_steady, pause_s=0.05)
+    return counts[-1] - before
 
 
 class Lists(unittest.TestCase):
