@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "actors/market/shows/local_time.hpp"
 #include "base/host_port.hpp"
 #include "base/text.hpp"
 #include "cli/commands.hpp"
@@ -200,6 +201,8 @@ void add_export(CommandSet& all) {
 int run_ledger_export(const LedgerExport& told) {
   if (told.data.empty() && told.node.empty())
     return wrong_usage("specify a data directory or --node URL");
+  if (!is_time_zone(told.time_zone))
+    return wrong_usage("--time-zone must be an IANA name such as Europe/Berlin");
   return export_ledger(told);
 }
 
@@ -224,6 +227,10 @@ void add_ledger(CommandSet& all) {
       ->option_text("csv|hledger")
       ->required()
       ->check(CLI::IsMember({"csv", "hledger"}));
+  exports->add_flag("--venue", told.is_for_venue,
+                    "Write the books of a shop that sells its own tickets: income, tax and bank");
+  exports->add_option("--time-zone", told.time_zone, "The time zone of the dates (default: UTC)")
+      ->option_text("ZONE");
 }
 
 void add_rebuild(CommandSet& all) {

@@ -29,6 +29,8 @@ struct LedgerExport {
   std::vector<std::string> data;  // as for export_events
   std::string node;               // instead of `data`
   std::string format;             // csv or hledger
+  bool is_for_venue = false;
+  std::string time_zone = "UTC";
 };
 int export_ledger(const LedgerExport& wanted);
 

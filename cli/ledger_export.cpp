@@ -26,8 +26,17 @@ std::vector<const Journal*> best_journals(const std::vector<ExportedDirectory>& 
   return best;
 }
 
-int from_directories(const std::vector<std::string>& paths, LedgerText::Format format) {
-  const auto nodes = open_stopped_nodes(paths);
+LedgerScope scope_of(const LedgerExport& wanted) {
+  return wanted.is_for_venue ? LedgerScope::venue : LedgerScope::ledger;
+}
+
+LedgerText text_for(const LedgerExport& wanted, const Currency& currency) {
+  return {wanted.format == "csv" ? LedgerText::Format::csv : LedgerText::Format::hledger, currency,
+          scope_of(wanted), wanted.time_zone};
+}
+
+int from_directories(const LedgerExport& wanted) {
+  const auto nodes = open_stopped_nodes(wanted.data);
   if (!nodes) return 1;
   const auto journals = best_journals(nodes->directories);
   const auto shards = static_cast<ShardNumber>(journals.size());
@@ -35,12 +44,12 @@ int from_directories(const std::vector<std::string>& paths, LedgerText::Format f
   for (ShardNumber shard = 0; shard < shards; ++shard)
     if (!journals[shard]) missing.push_back(shard);
   if (!missing.empty()) return fail_for_missing(missing);
-  LedgerText text{format, nodes->currency};
+  LedgerText text = text_for(wanted, nodes->currency);
   Output out;
   out.print(text.header());
   for (ShardNumber shard = 0; shard < shards; ++shard)
     for (std::optional<Offset> from = 0; from && !out.failed();) {
-      const auto part = read_ledger(*journals[shard], shard, *from);
+      const auto part = read_ledger(*journals[shard], shard, *from, scope_of(wanted));
       if (!part) return out.finish(fail("the ledger cannot be read; run `usher verify`"));
       for (const LedgerLine& line : part->lines)
         out.print(text.lines_of(http::exported_entry(line)));
@@ -75,14 +84,16 @@ std::optional<http::ExportedEntry> entry_in(const nlohmann::json& row) {
   return entry;
 }
 
-int from_node(const std::string& node, LedgerText::Format format) {
+int from_node(const LedgerExport& wanted) {
+  const std::string& node = wanted.node;
   const auto settings = read_from_node(node, "/api/config");
   if (!settings) return fail(settings.error());
   const auto config = nlohmann::json::parse(settings->body);
   const auto code = config.at("currency").get<std::string>();
-  LedgerText text{format, {code, config.at("currencyDecimals").get<int>()}};
+  LedgerText text = text_for(wanted, {code, config.at("currencyDecimals").get<int>()});
   Output out;
-  auto page = read_from_node(node, "/api/admin/ledger/entries");
+  auto page = read_from_node(
+      node, std::string{"/api/admin/ledger/entries"} + (wanted.is_for_venue ? "?venue=true" : ""));
   if (page) out.print(text.header());
   for (; page; page = read_from_node(node, *page->next)) {
     for (const auto& row : nlohmann::json::parse(page->body)) {
@@ -99,11 +110,9 @@ int from_node(const std::string& node, LedgerText::Format format) {
 }  // namespace ledger_export
 
 int export_ledger(const LedgerExport& wanted) {
-  using Format = http::LedgerText::Format;
-  const Format format = wanted.format == "csv" ? Format::csv : Format::hledger;
-  if (wanted.node.empty()) return ledger_export::from_directories(wanted.data, format);
+  if (wanted.node.empty()) return ledger_export::from_directories(wanted);
   try {
-    return ledger_export::from_node(wanted.node, format);
+    return ledger_export::from_node(wanted);
   } catch (const nlohmann::json::exception&) {
     return fail(wanted.node + " did not answer with a ledger");
   }

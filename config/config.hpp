@@ -102,6 +102,7 @@ struct OrderSettings {
   std::size_t guest_places_max = 100;
   std::size_t repeated_holds_max = 0;
   std::int64_t repeat_window_ms = 86'400'000;
+  std::int64_t answers_kept_ms = std::int64_t{365} * 86'400'000;
 };
 
 struct ShowSettings {

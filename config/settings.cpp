@@ -236,6 +236,9 @@ std::vector<Setting> all_settings() {
             "limit: 429. 0: unlimited."),
       duration(SETTING(orders, repeat_window_ms), second, 30 * day,
                "How long an order that was not paid counts towards repeated_holds_max."),
+      duration(SETTING(orders, answers_kept_ms), 0, 3'650 * day,
+               "How long after a show its buyers' answers and the names on its tickets are erased. "
+               "It applies to new answers. 0s: only with the buyer."),
 
       count(SETTING(shows, per_account_max), 0, 1'000'000,
             "Maximum drafts and upcoming shows of one account. Over the limit: 409. 0: unlimited."),

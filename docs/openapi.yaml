@@ -1275,6 +1275,15 @@ paths:
                 termsVersion: {allOf: [{$ref: '#/components/schemas/Id'}], description: "The terms that the buyer accepts, from GET /api/shop. Only for a show's own places; other orders take it with the payment."}
                 showId: {$ref: '#/components/schemas/Id'}
                 code: {type: string, description: 'A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales.'}
+                extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}
+                answers: {$ref: '#/components/schemas/GivenAnswers'}
+                ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
+                payLater: {type: boolean, description: 'Reserve now and pay later, if the show allows it. It needs a confirmed account.'}
+                invoice: {type: boolean, description: 'With `payLater`: issue the invoice at once, to the address in the next four fields.'}
+                name: {type: string}
+                address: {type: string}
+                taxId: {type: string}
+                country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
                 items:
                   type: array
                   items:
@@ -1815,7 +1824,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, termsVersion: {$ref: '#/components/schemas/Id'}}}
+            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}}}
             example: {showId: 6650a1b2c3d4e5f601234567, items: [{category: Adult, quantity: 2}], name: A. Buyer, email: buyer@example.com}
       responses:
         '201':
@@ -2546,7 +2555,7 @@ paths:
     post:
       tags: [admission]
       operationId: checkIn
-      summary: Admit a ticket once.
+      summary: Admit a ticket once, or once a day if its category says so.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
@@ -2564,6 +2573,8 @@ paths:
                 scanId: {$ref: '#/components/schemas/Id', description: "Random. A repeat of the admitting scan gets 201 again."}
                 ageMs: {type: integer, minimum: 0, description: How long ago an offline scan was made.}
                 device: {type: string, maxLength: 60}
+                late: {type: boolean, description: 'Admit it outside its time, or from a date of the same production within 24 hours. A refusal that this overrides has the field `late`.'}
+                details: {type: boolean, description: "Add the name, the answers, the extras and the holder's other tickets."}
       responses:
         '201':
           description: "Admitted."
@@ -2577,7 +2588,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
-          description: "`already_admitted`, with the fields of DoorTicket beside `errors`, or `resale_in_progress`."
+          description: "`already_admitted`, with the fields of DoorTicket beside `errors`, `resale_in_progress` or `outside_entry_time`."
           content:
             application/json:
               schema:
@@ -3270,6 +3281,29 @@ paths:
       responses:
         '200':
           description: One line for each hold or sale.
+          content:
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/extras.csv:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: exportShowExtras
+      summary: The extras and donations of paid orders, for the seller.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
+      responses:
+        '200':
+          description: One line for each unit.
           content:
             text/csv:
               schema: {type: string}
@@ -4489,7 +4523,7 @@ paths:
       operationId: sellAtBoxOffice
       summary: Sell tickets for cash or at an outside terminal, or give them away.
       description: >-
-        The order is complete at once. It may include hidden categories and held seats, from
+        The order is complete at once, unless `payment` is `later`. It may include hidden categories and held seats, from
         publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -4562,6 +4596,147 @@ paths:
         '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/box-office/reservations:
+    get:
+      tags: [box office]
+      operationId: listReservations
+      summary: The unpaid orders that are to be paid later, by their deadline.
+      description: >-
+        Record the money that arrives with `POST /api/orders/{id}/receipts`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/receipts:
+    post:
+      tags: [box office]
+      operationId: recordReceipt
+      summary: Record money that has arrived for an order that is paid later.
+      description: >-
+        The order is complete when one way of paying adds up to its total. Money that comes too late, or
+        is more than the total, is owed to the buyer. Send an Idempotency-Key, so that a retry records nothing twice.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [payment], properties: {payment: {type: string, enum: [cash, terminal, transfer]}, amount: {type: [number, string], description: By default what is still due.}}}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/paybacks:
+    post:
+      tags: [box office]
+      operationId: recordPayback
+      summary: Record that staff have paid back all that the order owes of money that they took.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/pay-by:
+    put:
+      tags: [box office]
+      operationId: moveDeadline
+      summary: Change the deadline of an order that is paid later.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [payBy], properties: {payBy: {type: string, description: A local date or time.}}}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/answers:
+    put:
+      tags: [box office]
+      operationId: setAnswers
+      summary: Replace an order's answers.
+      description: >-
+        For the buyer until the show begins, and for the box office at any time.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}}}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/orders/{id}/move:
     post:
       tags: [box office]
@@ -4599,9 +4774,9 @@ paths:
       operationId: setOrderContact
       summary: Set an order's name and billing address.
       description: >-
-        For the buyer, or for the box office if it made the sale. It replaces all four fields.
+        For the buyer, or for the box office if it made the sale. It replaces all fields.
         `email` counts only for a sale of the box office, where a new address gets the tickets with
-        new codes. An invoice never changes, so a buyer sets the address before paying.
+        new codes. If an invoice has another address, a credit note and a new invoice follow.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
@@ -4695,6 +4870,76 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '412': {$ref: '#/components/responses/OtherETag'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/bank-account:
+    get:
+      tags: [invoices]
+      operationId: getBankAccount
+      summary: The account to which buyers transfer money.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: The texts are empty if there is none.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BankAccount'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [invoices]
+      operationId: setBankAccount
+      summary: Enter or change it.
+      description: >-
+        Only an owner may do this, after a recent sign-in, and the owners are told. Orders that were
+        placed before keep the account that they name.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BankAccount'}
+      responses:
+        '200':
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BankAccount'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [invoices]
+      operationId: removeBankAccount
+      summary: Stop offering bank transfers.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The texts are empty.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BankAccount'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/seller/invoices:
@@ -5116,12 +5361,35 @@ paths:
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
+        - {name: timeZone, in: query, description: 'The months are those of this IANA time zone. By default UTC.', schema: {type: string}}
       responses:
         '200':
           description: Real and test money are listed separately.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Statements'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/books:
+    get:
+      tags: [payments]
+      operationId: getBooks
+      summary: The seller's income and tax, by month.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/TimeZone'}
+      responses:
+        '200':
+          description: Real and test money are listed separately.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Books'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -6027,6 +6295,7 @@ paths:
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/After'}
+        - {name: venue, in: query, description: "Add the entries of a venue's books: tax, open invoices and the bank.", schema: {type: boolean}}
       responses:
         '200':
           description: A page may be empty though another one follows.
@@ -6050,12 +6319,14 @@ paths:
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {name: timeZone, in: query, description: 'The months are those of this IANA time zone. By default UTC.', schema: {type: string}}
       responses:
         '200':
           description: Real and test money are listed separately.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Statements'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -6134,7 +6405,7 @@ paths:
       description: |
         Does what the shop does every `payments.payout_every`: it collects the payees' debts, and transfers
         what is due. It releases no held money. A payee whose last transfer was refused is still paused.
-        Without Connect the answer is 400 `connect_disabled`.
+        Without Connect, and with no payee left to pay, the answer is 400 `connect_disabled`.
       security: [{operator: []}]
       responses:
         '204':
@@ -7164,6 +7435,11 @@ components:
         - `invalid_second_factor`: The code is wrong or was already used.
         - `second_factor_missing`: The organisation requires a second factor of its members.
         - `not_returnable`: The show's terms do not let the buyer return these tickets.
+        - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
+        - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
+        - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
+        - `not_payable_later`: The order or the show does not allow paying later.
+        - `outside_entry_time`: The ticket does not admit at this time. Staff can override that with `late`.
         - `invitation_for_another`: The invitation is for another address.
         - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
         - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
@@ -7328,8 +7604,8 @@ components:
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
             seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated,
-            second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and
-            health_failed, operator_added, operator_removed.
+            second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link,
+            health_failed, operator_added, operator_removed, reservation, payment_reminder and reservation_lapsed.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -7470,6 +7746,8 @@ components:
         tax: {type: number, description: The part of the total that is tax.}
         offer: {type: boolean, description: Present if the waiting list placed the order.}
         showCancelled: {type: boolean}
+        extras: {type: array, items: {$ref: '#/components/schemas/OrderedExtra'}, description: 'One for each unit. Absent if there are none.'}
+        paysLater: {type: boolean, description: Present if it was placed to be paid later.}
       example:
         userId: 65a1f0c2b3d4e5f60718293a
         status: created
@@ -7509,6 +7787,8 @@ components:
         kept: {type: number, description: Present if this much of the price of its tickets stays with the seller.}
         awaitsCover: {type: boolean, description: Present while it is not sent because the payee's money does not cover it.}
         inAnotherWay: {type: boolean, description: Present if the operator paid it outside the gateway.}
+        extraIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: 'The extras that it returns. Absent if there are none.'}
+        awaitsFunds: {type: boolean, description: Present while the shop's balance at the gateway is too low for it.}
     Sale:
       type: object
       required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total,
@@ -7598,6 +7878,10 @@ components:
               reason: {type: string}
               answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
               underAppeal: {type: boolean, description: Present while a lost dispute is under appeal.}
+        extras: {type: array, items: {$ref: '#/components/schemas/OrderedExtra'}, description: 'One for each unit. Absent if there are none.'}
+        payLater: {$ref: '#/components/schemas/PayLater'}
+        answers: {type: array, items: {$ref: '#/components/schemas/Answer'}}
+        needsAddress: {type: boolean, description: 'Present if the invoice should name its buyer, who has given no address.'}
     CodeForm:
       type: object
       properties:
@@ -7634,7 +7918,7 @@ components:
         used: {type: integer, description: Orders known to be paid. Only a code with `maxUses` counts.}
         reserved: {type: integer, description: Uses that other orders have taken and may return.}
         createdAt: {type: string, format: date-time}
-    BoxOfficePayment: {type: string, enum: [cash, terminal, complimentary]}
+    BoxOfficePayment: {type: string, enum: [cash, terminal, complimentary, transfer]}
     Contact:
       type: object
       properties:
@@ -7642,6 +7926,7 @@ components:
         email: {type: string}
         address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
         taxId: {type: string, maxLength: 50}
+        country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
     BoxOfficeSale:
       type: object
       required: [payment]
@@ -7649,12 +7934,18 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
         items: {type: array, description: As in an order., items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}
-        payment: {$ref: '#/components/schemas/BoxOfficePayment'}
+        payment: {type: string, enum: [cash, terminal, complimentary, later], description: '`later` makes a reservation.'}
         code: {type: string}
         name: {type: string, maxLength: 200}
         email: {type: string}
         address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
         taxId: {type: string, maxLength: 50}
+        country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
+        extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}
+        answers: {$ref: '#/components/schemas/GivenAnswers'}
+        ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
+        payBy: {type: string, description: 'With `later`: a local date or time. By default in two weeks, or at the start of the show.'}
+        invoice: {type: boolean, description: 'With `later`: issue the invoice before the payment.'}
     CashReportLine:
       type: object
       required: [day, memberId, memberEmail, payment, orders, tickets, refundedTickets, sales, refunds, net]
@@ -7689,6 +7980,7 @@ components:
         prefix: {type: string, maxLength: 16, description: The start of each number.}
         note: {type: string, maxLength: 500, description: Printed at the foot of each document.}
         timeZone: {type: string, description: For the dates of documents and reports.}
+        country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
     InvoiceDetails:
       type: object
       required: [name, address, taxId, prefix, note, timeZone]
@@ -7699,6 +7991,7 @@ components:
         prefix: {type: string}
         note: {type: string}
         timeZone: {type: string}
+        country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
     Invoice:
       type: object
       description: The amounts of a credit note are negative.
@@ -7708,7 +8001,7 @@ components:
         kind: {type: string, enum: [invoice, credit_note]}
         orderId: {$ref: '#/components/schemas/Id'}
         issuedAt: {type: string, format: date-time}
-        corrects: {type: string, description: The number of the invoice that a credit note corrects.}
+        corrects: {type: string, description: The number of the invoice that it corrects or replaces.}
         buyerName: {type: string, description: May be empty.}
         test: {type: boolean}
         taxRate: {type: number}
@@ -7716,6 +8009,7 @@ components:
         tax: {type: number}
         total: {type: number}
         url: {type: string, description: Of the PDF.}
+        rates: {type: array, description: Present if some lines have another rate than `taxRate`. Donations have none., items: {type: object, required: [taxRate, net, tax, total], properties: {taxRate: {type: [number, 'null']}, net: {type: number}, tax: {type: number}, total: {type: number}}}}
     TaxReportLine:
       type: object
       required: [taxRate, net, tax, total, invoices, creditNotes]
@@ -7737,6 +8031,7 @@ components:
         pending: {type: boolean, description: Some document waits for its number.}
         live: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
         test: {type: array, items: {$ref: '#/components/schemas/TaxReportLine'}}
+        donations: {type: object, description: Present if the documents include donations., required: [live, test], properties: {live: {type: number}, test: {type: number}}}
     Shop:
       type: object
       required: [name, email, phone, versions, sendsMail, guestCheckout]
@@ -7792,6 +8087,8 @@ components:
         boxOffice: {$ref: '#/components/schemas/BoxOfficePayment', description: Present if the box office sold it.}
         taxRate: {type: number, description: In percent. Present with `tax` if the show had a rate.}
         tax: {type: number, description: The part of the total that is tax.}
+        extras: {type: array, items: {$ref: '#/components/schemas/OrderedExtra'}, description: 'One for each unit. Absent if there are none.'}
+        paysLater: {type: boolean, description: Present if it was placed to be paid later.}
     OrderPeople:
       type: object
       required: [order, sellerId, holders]
@@ -7848,6 +8145,8 @@ components:
         orderId: {$ref: '#/components/schemas/Id'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber'}
         name: {type: string, description: Empty if the buyer gave none or it was erased.}
+        answers: {type: array, items: {$ref: '#/components/schemas/Answer'}, description: 'Without consents.'}
+        extras: {type: array, items: {$ref: '#/components/schemas/ExtraToHandOut'}}
 
     MessageForm:
       type: object
@@ -7901,6 +8200,126 @@ components:
         sharesWith: {type: string, description: 'The category whose places it sells.'}
         hidden: {type: boolean, description: 'Only the box office and buyers with a code for it can order it. If an edit leaves it out, it stays.'}
         formerName: {type: string, description: 'In an edit, the name that the category has had so far.'}
+        saleOpensAt: {type: [string, 'null'], description: 'A local time within the sale of the show. The box office ignores it.'}
+        saleClosesAt: {type: [string, 'null']}
+        entry: {type: [string, 'null'], enum: [once, daily, window, null]}
+        entryMinutesBefore: {type: [integer, string, 'null'], description: 'With `window`: how long before the start it admits. At most 1440.'}
+        entryMinutesAfter: {type: [integer, string, 'null'], description: Likewise after the start.}
+    ExtraForm:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        price: {type: [number, string], description: 'Required, except for a donation, where it is the suggested amount.'}
+        capacity: {type: [integer, string, 'null'], description: 'Its quota, by default and at most 30000.'}
+        taxRate: {type: [number, string, 'null'], description: By default that of the show.}
+        donation: {type: boolean, description: The buyer chooses its amount. It has no tax.}
+        hidden: {type: boolean}
+        saleOpensAt: {type: [string, 'null'], description: 'A local time within the sale of the show. The box office ignores it.'}
+        saleClosesAt: {type: [string, 'null']}
+        formerName: {type: string}
+    QuestionKind: {type: string, enum: [text, choice, yes_no, name, consent]}
+    QuestionForm:
+      type: object
+      required: [text]
+      properties:
+        id: {type: string, maxLength: 40, description: Keep it when you reword the question. By default it is made from the text.}
+        kind: {$ref: '#/components/schemas/QuestionKind'}
+        text: {type: string, maxLength: 200}
+        perTicket: {type: boolean, description: A name is always asked for each ticket.}
+        required: {type: boolean, description: A consent cannot be required.}
+        options: {type: array, maxItems: 20, items: {type: string}, description: For a choice.}
+    Question:
+      type: object
+      required: [id, kind, text, perTicket, required]
+      properties:
+        id: {type: string}
+        kind: {$ref: '#/components/schemas/QuestionKind'}
+        text: {type: string}
+        perTicket: {type: boolean}
+        required: {type: boolean}
+        options: {type: array, items: {type: string}}
+    GivenAnswers: {type: object, description: By the IDs of their questions., additionalProperties: {type: [string, boolean]}}
+    Answer:
+      type: object
+      required: [questionId, question, kind, answer]
+      properties:
+        questionId: {type: string}
+        question: {type: string, description: As it read when it was answered.}
+        kind: {$ref: '#/components/schemas/QuestionKind'}
+        answer: {type: string, description: '`yes` or `no` for those kinds.'}
+        ticketId: {$ref: '#/components/schemas/Id'}
+    WantedExtra:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        quantity: {type: [integer, string], description: By default 1.}
+        amount: {type: [number, string], description: For a donation.}
+    OrderedExtra:
+      type: object
+      required: [id, name, price, status]
+      properties:
+        id: {$ref: '#/components/schemas/Id', description: A refund names it in `ticketIds`.}
+        name: {type: string}
+        price: {type: number}
+        taxRate: {type: number}
+        donation: {type: boolean}
+        status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+    ExtraToHandOut:
+      type: object
+      required: [name, quantity]
+      properties:
+        name: {type: string}
+        quantity: {type: integer}
+    EntryTimes:
+      type: object
+      description: Present if its category has a rule of entry.
+      required: [from, until, daily]
+      properties:
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        daily: {type: boolean, description: It admits once on each day.}
+        dayEndsAt: {type: string, format: date-time}
+    BankAccount:
+      type: object
+      required: [holder, iban]
+      properties:
+        holder: {type: string, maxLength: 70}
+        iban: {type: string}
+        bic: {type: string}
+    PayLater:
+      type: object
+      required: [payBy, byStaff, reference, due, receipts]
+      properties:
+        payBy: {type: string, format: date-time}
+        byStaff: {type: boolean}
+        reference: {type: string, description: For a bank transfer (ISO 11649).}
+        due: {type: number, description: What is still to be transferred.}
+        bank: {$ref: '#/components/schemas/BankAccount'}
+        receipts: {type: array, description: Money that has arrived and has not paid the order., items: {type: object, required: [payment, amount, at], properties: {payment: {$ref: '#/components/schemas/BoxOfficePayment'}, amount: {type: number}, at: {type: string, format: date-time}}}}
+    BooksMonth:
+      type: object
+      required: [month, online, boxOffice, unpaid, tax, income, openInvoices]
+      properties:
+        month: {type: string}
+        online: {type: number, description: 'Sales less refunds, with tax.'}
+        boxOffice: {type: number, description: Likewise. It includes bank transfers.}
+        unpaid: {type: number, description: How much the open invoices have grown.}
+        tax: {type: number}
+        income: {type: number, description: The first three amounts less the tax.}
+        openInvoices: {type: number, description: At the end of the month.}
+        gatewayFees: {type: number, description: This field and the next two are only for a venue's own shop.}
+        paidToBank: {type: number}
+        atGateway: {type: number, description: At the end of the month.}
+    Books:
+      type: object
+      required: [currency, timeZone, live, test]
+      properties:
+        currency: {type: string}
+        timeZone: {type: string}
+        live: {type: array, items: {$ref: '#/components/schemas/BooksMonth'}}
+        test: {type: array, items: {$ref: '#/components/schemas/BooksMonth'}}
     ShowForm:
       type: object
       properties:
@@ -7927,6 +8346,12 @@ components:
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
         feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
         categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
+        extras: {type: array, items: {$ref: '#/components/schemas/ExtraForm'}}
+        questions: {type: array, items: {$ref: '#/components/schemas/QuestionForm'}}
+        payLaterDays: {type: [integer, string, 'null'], description: 'Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts.'}
+        payLaterPlaces: {type: [integer, string, 'null'], description: How many tickets may be reserved in that way at a time.}
+        resaleFee: {type: [number, string, 'null'], description: What the seller keeps from the refund for a resale. Not with payouts.}
+        addressAbove: {type: [number, string, 'null'], description: A larger order is asked for an invoice address.}
     ShowCategory:
       type: object
       required: [name, price]
@@ -7944,6 +8369,16 @@ components:
         seats: {type: integer, description: 'Absent for general admission.'}
         available: {type: integer, description: 'Free places of its quota.'}
         accessible: {type: integer, description: 'The wheelchair and companion places among them, which have to be chosen. Absent if there are none.'}
+        saleOpensAt: {type: [string, 'null']}
+        saleOpensAtUtc: {type: [string, 'null']}
+        saleClosesAt: {type: [string, 'null']}
+        saleClosesAtUtc: {type: [string, 'null']}
+        onSale: {type: boolean, description: Present if it has a sale window of its own. It says whether that is open.}
+        entry: {type: string, enum: [daily, window], description: Absent if a ticket admits once at any time.}
+        entryMinutesBefore: {type: integer}
+        entryMinutesAfter: {type: integer}
+        donation: {type: boolean, description: Present for a donation. Its price is a suggestion.}
+        taxRate: {type: number, description: Present for an extra with a rate of its own.}
     Picture:
       type: object
       description: The paths of two JPEG files. They change when the picture does.
@@ -8013,6 +8448,12 @@ components:
         feeIncluded: {type: boolean}
         code: {type: object, description: 'Only in the answer to a code.', required: [code, presale, maxTickets], properties: {code: {type: string}, presale: {type: boolean}, maxTickets: {type: [integer, 'null']}}}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
+        extras: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}, description: 'Absent if there are none.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/Question'}, description: 'Absent if there are none.'}
+        payLaterDays: {type: integer, description: Present if buyers may pay later.}
+        payLaterPlaces: {type: integer}
+        resaleFee: {type: number}
+        addressAbove: {type: number}
     SeatKind: {type: string, enum: [ordinary, wheelchair, companion, unsold]}
     SeatKindRun:
       type: object
@@ -8056,6 +8497,12 @@ components:
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
         feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
         categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
+        extras: {type: array, items: {$ref: '#/components/schemas/ExtraForm'}}
+        questions: {type: array, items: {$ref: '#/components/schemas/QuestionForm'}}
+        payLaterDays: {type: [integer, string, 'null'], description: 'Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts.'}
+        payLaterPlaces: {type: [integer, string, 'null'], description: How many tickets may be reserved in that way at a time.}
+        resaleFee: {type: [number, string, 'null'], description: What the seller keeps from the refund for a resale. Not with payouts.}
+        addressAbove: {type: [number, string, 'null'], description: A larger order is asked for an invoice address.}
     ProductionStatus: {type: string, enum: [draft, published, stopped, cancelled], description: What was last asked for all dates.}
     ProductionSummary:
       type: object
@@ -8117,6 +8564,12 @@ components:
         feeIncluded: {type: boolean}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
         dates: {type: array, items: {$ref: '#/components/schemas/ProductionDate'}, description: By their start.}
+        extras: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}, description: 'Absent if there are none.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/Question'}, description: 'Absent if there are none.'}
+        payLaterDays: {type: integer, description: Present if buyers may pay later.}
+        payLaterPlaces: {type: integer}
+        resaleFee: {type: number}
+        addressAbove: {type: number}
     Role: {type: string, enum: [owner, manager, editor, box_office, door]}
     OrganisationFacts:
       type: object
@@ -8310,6 +8763,7 @@ components:
         categories: {type: array, items: {$ref: '#/components/schemas/CategorySales'}}
         intervalMs: {type: integer}
         timeline: {type: array, items: {$ref: '#/components/schemas/SalesInterval'}}
+        extras: {type: array, items: {$ref: '#/components/schemas/CategorySales'}}
     SalesSum:
       type: object
       required: [count, sales, fees, refunds, disputes, owed, net]
@@ -8399,7 +8853,7 @@ components:
       description: The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
       enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
              receivable, takings, commission, cover, gateway_costs, counter_sales, counter_refunds, counter_owed,
-             counter_takings]
+             counter_takings, sales_tax, tax_in_sales, open_invoices, unpaid_sales, bank, bank_payouts]
     Posting:
       type: object
       required: [account, amount, amountMinor]
@@ -8525,7 +8979,7 @@ components:
       properties:
         at: {type: string, format: date-time}
         mode: {$ref: '#/components/schemas/PaymentMode'}
-        cause: {type: string, enum: [opening, payment, refund, dispute, reversal, resale, cancellation, clearing, payout, costs]}
+        cause: {type: string, enum: [opening, payment, refund, dispute, reversal, resale, cancellation, clearing, payout, costs, invoice, bank]}
         orderId: {$ref: '#/components/schemas/Id'}
         paymentId: {$ref: '#/components/schemas/Id'}
         showId: {$ref: '#/components/schemas/Id'}
@@ -8616,6 +9070,8 @@ components:
             until: {type: string, format: date-time}
             refund: {type: number}
             fee: {type: number}
+        entry: {$ref: '#/components/schemas/EntryTimes'}
+        resaleFee: {type: number, description: What the seller keeps from the refund for a resale.}
     DoorTicket:
       type: object
       required: [id, title, status, orderId, codeId]
@@ -8638,6 +9094,11 @@ components:
         admittedAt: {type: string, format: date-time}
         device: {type: string}
         scanId: {$ref: '#/components/schemas/Id'}
+        entry: {$ref: '#/components/schemas/EntryTimes'}
+        name: {type: string, description: 'With `details`: the name on the ticket, or else that of its buyer. Absent after a transfer.'}
+        answers: {type: array, items: {$ref: '#/components/schemas/Answer'}, description: 'Without consents.'}
+        extras: {type: array, items: {$ref: '#/components/schemas/ExtraToHandOut'}}
+        others: {type: array, items: {$ref: '#/components/schemas/DoorTicket'}, description: 'With `details`: the other tickets of its holder for this show.'}
     StaffLink:
       type: object
       required: [id, label, createdAt]
@@ -8685,7 +9146,8 @@ components:
                  transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
                  deadline_moved, show_changed, resale_undone, books_changed, payment_adopted,
                  ticket_reinstated, seats_moved, message_sent, contact_set, contact_erased, document_issued,
-                 link_issued, assigned, terms_accepted]
+                 link_issued, assigned, terms_accepted, receipt_unapplied, buyer_reminded, answers_set,
+                 new_invoice_requested]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
@@ -8903,6 +9365,7 @@ components:
                   ticketId: {$ref: '#/components/schemas/Id'}
                   price: {$ref: '#/components/schemas/Price'}
             showId: {$ref: '#/components/schemas/Id'}
+            extras: {type: array, description: One for each unit. `total` includes them., items: {type: object, required: [id, name, price], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, price: {type: number}}}}
     OrderCancelledEvent:
       type: object
       required: [seq, subject, data]
@@ -8969,6 +9432,7 @@ components:
             ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
             source: {type: string, enum: [seller, operator, holder, gateway, automatic]}
             test: {type: boolean, description: "No real money moved."}
+            extraIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
     DisputeUpdatedEvent:
       type: object
       description: A dispute was opened or decided.

@@ -8,7 +8,9 @@
 #include "actors/market/admission/missed_takedowns.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/books.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/shows/missed_edits.hpp"
 #include "base/log/log.hpp"
 #include "server/ledger_figures.hpp"
@@ -22,14 +24,14 @@ struct Bookkeeper::Work {
         gateway_step_ms(std::max(config.payments.wait_ms, call.step_ms)),
         currency(currency_of(config)),
         limit{config.payments.holding_limit_ms},
-        has_payees(config.payments.connect),
+        has_payees(config.payments.connect || market.ledger.gateway().admin()),
         payout_every_ms(has_payees ? config.payments.payout_every_ms : 0) {}
 
   const Invocation call;
   const DurationMs gateway_step_ms;
   const Currency currency;
   const http::HoldingLimit limit;
-  const bool has_payees;
+  const bool has_payees;             // also those from before Connect was switched off
   const DurationMs payout_every_ms;  // 0: never
 
   std::atomic<bool> is_running{false};

@@ -1,9 +1,13 @@
 #include "server/health_rules.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <string>
 #include <string_view>
 #include <utility>
+
+#include "actors/market/domain/price_text.hpp"
+#include "server/settings.hpp"
 
 namespace usher::cli {
 namespace health_rules {
@@ -155,6 +159,14 @@ Item money(const Shop& shop) {
   if (shop.value("usher_ledger_awaits_reconciliation") > 0)
     return {"money", failed, "Refunds and payouts wait after a restore.",
             "Run `usher payments reconcile`: docs/operating/recovery.md."};
+  if (const double unfunded = shop.value("usher_refunds_awaiting_funds"); unfunded > 0) {
+    const Currency currency = currency_of(shop.config);
+    const std::string sum =
+        amount_with_currency({std::llround(unfunded * std::pow(10, currency.decimals))}, currency);
+    return {"money", failed,
+            "Refunds of " + sum + " wait, because the balance at Stripe is too low.",
+            "Top up the balance with " + sum + " in Stripe's dashboard. Stripe then sends them."};
+  }
   if (const auto waits_s = shop.whole("usher_oldest_unsettled_payment_seconds");
       waits_s > unsettled_s_max)
     return {"money", failed,

@@ -44,6 +44,15 @@ Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limi
   };
   co_await http::visit_money_list(call, MoneyList::disputes, visit_disputed);
 
+  const auto visit_unfunded = [&](const Order::State& order) {
+    for (const Order::Payment& payment : order.payments)
+      for (const Refund& refund : payment.refunds)
+        if (refund.awaits_funds && books_of(payment.mode()) == mode)
+          figures.unfunded.minor += refund.amount.minor;
+    return true;
+  };
+  co_await http::visit_money_list(call, MoneyList::unfunded, visit_unfunded);
+
   const auto visit_stranded = [&](const Order::State& order) {
     if (books_of(order.captured_payment()->mode()) == mode)
       figures.stranded_tickets += stranded_tickets(order).size();
@@ -86,6 +95,9 @@ void add_ledger_figures(std::vector<http::Figure>& figures, const LedgerFigures&
   gauge("usher_ledger_owed", "Money owed to buyers, in the shop's currency", amount(ledger.owed));
   gauge("usher_ledger_payee_debts", "Money that payees owe the shop, in its currency",
         amount(ledger.debts));
+  gauge("usher_refunds_awaiting_funds",
+        "Refunds that wait for money in the shop's balance at Stripe, in the shop's currency",
+        amount(ledger.unfunded));
   gauge("usher_disputes_open", "Open disputes, inquiries and appeals", ledger.open_disputes);
   gauge("usher_dispute_deadline_seconds",
         "Unix time of the next deadline of an open dispute; 0 if none",

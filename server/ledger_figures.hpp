@@ -16,6 +16,7 @@ namespace usher::cli {
 struct LedgerFigures {
   Money owed;
   Money debts;
+  Money unfunded;
   std::size_t open_disputes = 0;
   std::optional<TimeMs> dispute_deadline;  // the next one
   DurationMs oldest_held_ms = 0;

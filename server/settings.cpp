@@ -65,6 +65,7 @@ MarketOptions runtime_options(const Config& config) {
                    .guest_places_max = config.orders.guest_places_max,
                    .counts_by_proof = config.rate.count_by_proof,
                    .can_prove = config.mail.is_on(),
+                   .answers_kept_ms = config.orders.answers_kept_ms,
                    .is_venue = config.accounts.single_venue};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
@@ -262,6 +263,7 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   };
   options.unapproved_invitations = per_day(config.accounts.unapproved_invitations_max);
   options.unapproved_bytes = per_day(config.accounts.unapproved_bytes_max);
+  options.validation.makes_payouts = config.payments.connect;
   options.validation.refuses_common_passwords = config.accounts.refuse_common_passwords;
   options.invitation_needs_address = config.accounts.invitation_needs_address;
   options.second_factor_keys = secrets.data_keys;

@@ -1,11 +1,13 @@
 #include "http/requests/office_forms.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <set>
 #include <utility>
 
 #include "actors/market/admission/gifts.hpp"
 #include "actors/market/domain/colour.hpp"
+#include "actors/market/language/language.hpp"
 #include "actors/market/mail/mime.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
@@ -131,6 +133,16 @@ void read_party(FormReader& form, Party& party, bool is_required) {
   read_block(form, {"address", phrase("The address")}, postal_address_length_max, party.address,
              is_required);
   form.read_line({"taxId", phrase("The tax number")}, tax_id_length_max, party.tax_id, false);
+  const auto node = form.body().find("country");
+  if (!node) return;
+  std::string country{without_blanks(node->text)};
+  for (char& c : country) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  party.country.reset();
+  if (is_iso_country(country))
+    party.country = country;
+  else if (!FormReader::is_blank(*node))
+    form.complain({"country", phrase("The country")},
+                  phrase("must be a code of two letters, such as DE"));
 }
 
 std::string email_in(FormReader& form, bool is_required) {
@@ -145,7 +157,7 @@ std::string email_in(FormReader& form, bool is_required) {
 Contact contact_in(FormReader& form, bool needs_email = false) {
   Party party;
   read_party(form, party, /*is_required=*/false);
-  return {party.name, party.address, party.tax_id, email_in(form, needs_email)};
+  return {party.name, party.address, party.tax_id, email_in(form, needs_email), party.country};
 }
 
 }  // namespace
@@ -174,9 +186,9 @@ Validated<AtCounter> read_counter_sale(const JsonValue& body) {
   std::optional<Tender> tender;
   for (const Tender each : {Tender::cash, Tender::terminal, Tender::complimentary})
     if (body.text_of("payment") == name_of(each)) tender = each;
-  if (!tender)
+  if (!tender && body.text_of("payment") != "later")
     form.complain({"payment", phrase("Payment")},
-                  phrase("must be cash, terminal or complimentary"));
+                  phrase("must be cash, terminal, complimentary or later"));
   counter.sale.tender = tender.value_or(Tender::cash);
   return form.finish(std::move(counter));
 }

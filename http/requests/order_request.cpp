@@ -109,6 +109,11 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
                         : std::to_string(item.quantity) + (item.together ? " together" : ""));
   }
   if (!wanted.code.empty()) parts.push_back(wanted.code);
+  for (const WantedExtra& extra : wanted.additions.extras)
+    parts.push_back(std::to_string(extra.quantity) + " of " +
+                    std::to_string(extra.amount.value_or(Money{}).minor) + ' ' + extra.name);
+  if (const auto& later = wanted.additions.pay_later)
+    parts.emplace_back(later->wants_invoice ? "later, by invoice" : "later");
   return parts;
 }
 

@@ -27,6 +27,7 @@ struct ValidationLimits {
   std::size_t card_token_bytes_max = 512;
   bool explains_price_notation = false;  // false: "19,99" gets the course's message
   bool refuses_common_passwords = false;
+  bool makes_payouts = false;  // then nothing is paid later online, and a resale has no fee
 };
 
 template <class T>

@@ -156,6 +156,7 @@ void add_ledger_routes(Routes& routes);
 void add_instruction_routes(Routes& routes);
 void add_code_routes(Routes& routes);
 void add_box_office_routes(Routes& routes);
+void add_reservation_routes(Routes& routes);
 void add_audience_routes(Routes& routes);
 void add_invoice_routes(Routes& routes);
 void add_guest_routes(Routes& routes);

@@ -221,6 +221,7 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_instruction_routes(routes);
   add_code_routes(routes);
   add_box_office_routes(routes);
+  add_reservation_routes(routes);
   add_audience_routes(routes);
   add_invoice_routes(routes);
   add_guest_routes(routes);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
@@ -66,6 +67,13 @@ void write_ticket_seat(JsonWriter& json, const Ticket::State& ticket) {
   if (!ticket.seat.number.empty()) json.field("seat", ticket.seat.number);
 }
 
+void write_entry_times(JsonWriter& json, const Ticket::EntryTimes& times) {
+  json.key("entry").begin_object().field("from", iso_time(times.allowed.from));
+  json.field("until", iso_time(times.allowed.until)).field("daily", times.day.has_value());
+  if (times.day) json.field("dayEndsAt", iso_time(times.day->until));
+  json.end_object();
+}
+
 }  // namespace
 
 std::string_view public_status(const Ticket::Change& change) {
@@ -106,6 +114,8 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
     write_occasion(json, show->id, {{show->id, show->occasion}});
     if (ticket.seat.category < show->categories.size())
       json.field("category", show->categories[ticket.seat.category]);
+    const auto times = entry_times(*show, show->occasion.starts_at);
+    if (const Ticket::EntryTimes* rule = ticket.find_own(times)) write_entry_times(json, *rule);
   }
   if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
   if (!pass.void_reason.empty()) json.field("voidReason", pass.void_reason);
@@ -117,6 +127,8 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
     if (is_restricted_by(ticket, Ticket::Restriction::dispute)) json.field("disputed", true);
     if (ticket.resale && ticket.resale->is_closing) json.field("withdrawalPending", true);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
+    if (show && show->resale_fee && !by_payout)
+      json.key("resaleFee").raw(to_decimal(*show->resale_fee, currency));
     if (show && show->returns) write_return_terms(json, pass, *show->returns, currency);
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
     if (const auto limit = ticket.resale_limit(by_payout, percent))
@@ -126,9 +138,12 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
 }
 
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
-                       const TicketKeys::State& keys, const Occasions& shows) {
+                       const TicketKeys::State& keys, const Occasions& shows,
+                       const std::vector<Ticket::EntryTimes>& times) {
+  const Ticket::EntryTimes* rule = ticket.find_own(times);
+  const Ticket::Scan* scan = ticket.admission_on(rule ? rule->day : std::nullopt);
   auto status = ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
-  if (ticket.admission) status = Pass::Status::admitted;
+  if (scan) status = Pass::Status::admitted;
   if (!ticket.valid_code()) status = Pass::Status::refunded;
   json.field("id", id.hex()).field("title", ticket.listing.title);
   json.field("status", pass_status_name(status));
@@ -142,7 +157,8 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
   write_occasion(json, ticket.listing.show, shows);
   write_ticket_seat(json, ticket);
   if (ticket.listing.show) json.field("categoryIndex", ticket.seat.category);
-  if (const auto& scan = ticket.admission) {
+  if (rule) write_entry_times(json, *rule);
+  if (scan) {
     json.field("admittedAt", iso_time(scan->at)).field("device", scan->device);
     json.field("scanId", scan->id.hex());
   }

@@ -14,9 +14,11 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 // `show` is empty for a standalone ticket.
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
                 bool by_payout, const Currency& currency);
-// Fields only. They never include the code or the holder.
+// Fields only. They never include the code or the holder. A ticket that admits once a day is shown
+// as it is on the day in `times`.
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
-                       const TicketKeys::State& keys, const Occasions& shows);
+                       const TicketKeys::State& keys, const Occasions& shows,
+                       const std::vector<Ticket::EntryTimes>& times = {});
 
 // For whoever has the link of a gift, and so without its price.
 void write_gift_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,

@@ -50,6 +50,7 @@ struct TellTicket : Teller {
 
   void listing(std::string_view subject, const Ticket::Listing& shown,
                const OrderId* order = nullptr, std::string_view status = {}) const {
+    if (shown.show && is_extra(id)) return;
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object();
       id_and_version(json, id);
@@ -97,9 +98,18 @@ struct TellOrder : Teller {
     };
     json.key("lines").begin_array();
     if (placed.show)
-      for (const OrderedSeat& seat : placed.show->seats) write_line(seat.ticket, seat.price);
+      for (const OrderedSeat& seat : placed.show->tickets()) write_line(seat.ticket, seat.price);
     else
       write_line(placed.ticket.id, placed.ticket.price);
+    if (placed.show && !placed.show->extras().empty()) {
+      json.end_array().key("extras").begin_array();
+      for (const OrderedSeat& line : placed.show->extras()) {
+        money(json.begin_object().field("id", line.ticket.hex()).field("name", line.category),
+              "price", line.price);
+        json.end_object();
+        total.minor += line.price.minor;
+      }
+    }
     money(json.end_array(), "total", total);
     if (placed.show) json.field("showId", placed.show->id.hex());
   }
@@ -143,7 +153,8 @@ struct TellOrder : Teller {
   void operator()(const Order::RefundChanged& e) const {
     if (!is_published(e)) return;
     auto data = json_of([&](JsonWriter& json) {
-      write_refund_facts(json.begin_object(), e.refund, style.currency);
+      write_refund_facts(json.begin_object(), e.refund, e.entry.value().source.value().is_for_show,
+                         style.currency);
       json.field("orderId", id.hex()).field("paymentId", e.payment.hex());
       json.field("test", e.entry.value().mode != PaymentMode::live).end_object();
     });
@@ -183,6 +194,10 @@ struct TellOrder : Teller {
   void operator()(const Order::Assigned&) const {}
   void operator()(const Order::TermsAccepted&) const {}
   void operator()(const Order::DocumentIssued&) const {}
+  void operator()(const Order::ReceiptUnapplied&) const {}
+  void operator()(const Order::BuyerReminded&) const {}
+  void operator()(const Order::AnswersSet&) const {}
+  void operator()(const Order::NewInvoiceRequested&) const {}
 };
 
 struct TellPayee : Teller {

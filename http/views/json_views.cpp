@@ -118,6 +118,14 @@ struct WriteOrderEvent {
   void operator()(const Order::Assigned&) const { json.field("event", "assigned"); }
   void operator()(const Order::TermsAccepted&) const { json.field("event", "terms_accepted"); }
   void operator()(const Order::DocumentIssued&) const { json.field("event", "document_issued"); }
+  void operator()(const Order::ReceiptUnapplied& e) const {
+    with_payment("receipt_unapplied", e.payment);
+  }
+  void operator()(const Order::BuyerReminded&) const { json.field("event", "buyer_reminded"); }
+  void operator()(const Order::AnswersSet&) const { json.field("event", "answers_set"); }
+  void operator()(const Order::NewInvoiceRequested&) const {
+    json.field("event", "new_invoice_requested");
+  }
   void operator()(const Order::RecheckScheduled& e) const {
     with_payment("recheck_scheduled", e.payment);
   }

@@ -212,6 +212,14 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
     case Rejection::not_returnable:
       return ShopAnswer{409, code::not_returnable,
                         phrase("These tickets cannot be returned here. Please contact the seller")};
+    case Rejection::invalid_answer:
+      return ShopAnswer{400, code::invalid_answer, phrase("An answer is missing or not valid")};
+    case Rejection::not_payable_later:
+      return ShopAnswer{409, code::not_payable_later,
+                        phrase("This order is not one that is paid later")};
+    case Rejection::outside_entry_time:
+      return ShopAnswer{409, code::outside_entry_time,
+                        phrase("The ticket does not admit at this time")};
     case Rejection::partly_refunded:
       return ShopAnswer{
           400, code::refund_too_large,
@@ -263,8 +271,10 @@ Response rejection_response(Rejection rejection, ShopAnswer answer, const Refusa
   // A detail without a phrase comes from the gateway or from a node of release 0.4.0. Readers of
   // other languages then get the sentence for the decline or the rejection.
   const Phrase told = message_of(refusal);
-  const std::string english = refusal.detail.empty() ? answer.message.english() : refusal.detail;
   if (!told.empty()) answer.message = told;
+  const bool names_field = rejection == Rejection::invalid_answer;
+  const std::string english =
+      refusal.detail.empty() || names_field ? answer.message.english() : refusal.detail;
   if (const auto why = decline::find(refusal.code);
       rejection == Rejection::payment_declined && !why.empty()) {
     answer.code = ErrorCode{why};
@@ -275,6 +285,7 @@ Response rejection_response(Rejection rejection, ShopAnswer answer, const Refusa
   complaint.phrase = std::move(answer.message);
   // The English text of a message without arguments is its ID.
   complaint.field = field_at_fault(rejection, told.empty() ? std::string_view{english} : told.id());
+  if (names_field) complaint.field = refusal.detail;
   return response;
 }
 

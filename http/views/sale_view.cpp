@@ -10,6 +10,7 @@
 #include "http/views/invoices/invoice_view.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/occasion_view.hpp"
+#include "http/views/order_additions_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -40,6 +41,7 @@ std::string_view attempt_status(const Order::Payment& payment) {
     case Order::PaymentStatus::captured:
       return "succeeded";
     case Order::PaymentStatus::refund_due:
+    case Order::PaymentStatus::unapplied:
       return "refund_due";
     case Order::PaymentStatus::refunded:
       return "refunded";
@@ -63,7 +65,15 @@ std::string_view item_status(const Order::State& order, const TicketId& ticket) 
 // The captured payment, otherwise the latest attempt; null if there is none.
 const Order::Payment* shown_payment(const Order::State& order) {
   if (const auto* captured = order.captured_payment()) return captured;
-  return order.payments.empty() ? nullptr : &order.payments.back();
+  const auto is_attempt = [](const Order::Payment& each) { return !each.counter(); };
+  const auto last = std::find_if(order.payments.rbegin(), order.payments.rend(), is_attempt);
+  return last == order.payments.rend() ? nullptr : &*last;
+}
+
+// An instalment is recorded as paid back when it becomes a part of the sale.
+bool is_real(const Order::State& order, const Order::Payment& payment, const Refund& refund) {
+  return payment.status != Order::PaymentStatus::unapplied ||
+         !order.find_payment(PaymentId{refund.id.bytes()});
 }
 
 void write_attempt(JsonWriter& json, const Order::Payment& payment, SaleViewer viewer) {
@@ -100,6 +110,20 @@ void write_item(JsonWriter& json, const Order::State& order, const LineItem& ite
   if (!order.find_resale(item.ticket) && has_undone_resale(order, item.ticket))
     json.field("resaleUndone", true);
   json.end_object();
+}
+
+void write_extras(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  if (!order.show || order.show->extras().empty()) return;
+  json.key("extras").begin_array();
+  for (const OrderedSeat& line : order.show->extras()) {
+    json.begin_object().field("id", line.ticket.hex()).field("name", line.category);
+    write_money(json, "price", line.price, currency);
+    if (const auto rate = line.extra.value().tax_rate)
+      json.key("taxRate").raw(tax_rate_text(*rate));
+    if (line.extra.value().is_donation) json.field("donation", true);
+    json.field("status", item_status(order, line.ticket)).end_object();
+  }
+  json.end_array();
 }
 
 void write_payout(JsonWriter& json, const Order::State& order, const Order::Payment& payment,
@@ -151,8 +175,12 @@ void write_price_parts(JsonWriter& json, const Order::State& order, const Curren
 void write_records(JsonWriter& json, const Order::State& order, const Currency& currency) {
   if (const auto& contact = order.contact) {
     json.key("contact").begin_object().field("name", contact->name).field("email", contact->email);
-    json.field("address", contact->address).field("taxId", contact->tax_id).end_object();
+    json.field("address", contact->address).field("taxId", contact->tax_id);
+    if (contact->country) json.field("country", *contact->country);
+    json.end_object();
   }
+  if (order.needs_address()) json.field("needsAddress", true);
+  write_answers(json, order);
   if (order.is_called_off) json.field("showCancelled", true);
   if (order.is_lost) json.field("lost", true);
   if (order.guest) json.field("guest", order_of_guest(order.buyer).has_value());
@@ -184,11 +212,15 @@ Money refunded_in_another_way(const Order::State& order) {
 
 // An order without a sale may still have taken money, which goes back to its buyer.
 SaleAmounts shown_amounts(const Order::State& order) {
-  if (order.captured_payment()) return order.amounts();
   SaleAmounts all;
   for (const Order::Payment& payment : order.payments)
-    add_amounts(all, balances_of(order, payment).sale_amounts());
-  return {.refunded = all.refunded, .charged_back = all.charged_back, .owed = all.owed};
+    if (!order.captured_payment()) add_amounts(all, balances_of(order, payment).sale_amounts());
+  SaleAmounts shown{.refunded = all.refunded, .charged_back = all.charged_back, .owed = all.owed};
+  if (order.captured_payment()) shown = order.amounts();
+  for (const Order::Payment& payment : order.payments)
+    if (payment.status == Order::PaymentStatus::unapplied)
+      add_bounded(shown.owed, unsent_debt(order, payment));
+  return shown;
 }
 
 }  // namespace
@@ -238,21 +270,27 @@ void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currenc
   if (dispute.is_under_appeal.value_or(false)) json.field("underAppeal", true);
 }
 
-void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& currency) {
+void write_refund_facts(JsonWriter& json, const Refund& refund, bool is_for_show,
+                        const Currency& currency) {
   json.field("id", refund.origin == Refund::Origin::dashboard ? refund.reference : refund.id.hex());
   json.field("status", status_name(refund.status));
   json.key("amount").raw(to_decimal(refund.amount, currency));
-  json.key("ticketIds").array(refund.tickets, [](JsonWriter& out, const TicketId& id) {
-    out.text(id.hex());
-  });
+  std::vector<TicketId> tickets, extras;
+  for (const TicketId& id : refund.tickets)
+    (is_for_show && is_extra(id) ? extras : tickets).push_back(id);
+  const auto write_id = [](JsonWriter& out, const TicketId& id) { out.text(id.hex()); };
+  json.key("ticketIds").array(tickets, write_id);
+  if (!extras.empty()) json.key("extraIds").array(extras, write_id);
   json.field("source", refund_source(refund.by_buyer ? Refund::Origin::holder : refund.origin));
 }
 
-void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
-  write_refund_facts(json.begin_object(), refund, currency);
+void write_refund(JsonWriter& json, const Order::State& order, const Refund& refund,
+                  const Currency& currency) {
+  write_refund_facts(json.begin_object(), refund, order.show.has_value(), currency);
   json.field("createdAt", iso_time(refund.at));
   if (refund.origin == Refund::Origin::manual) json.field("inAnotherWay", true);
   if (refund.kept) write_money(json, "kept", *refund.kept, currency);
+  if (refund.awaits_funds) json.field("awaitsFunds", true);
   if (refund.awaits_cover) json.field("awaitsCover", true);
   if (!refund.failure.empty()) json.field("reason", refund.failure);
   json.end_object();
@@ -261,7 +299,8 @@ void write_refund(JsonWriter& json, const Refund& refund, const Currency& curren
 void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency) {
   json.begin_array();
   for (const Order::Payment& payment : order.payments)
-    for (const Refund& refund : payment.refunds) write_refund(json, refund, currency);
+    for (const Refund& refund : payment.refunds)
+      if (is_real(order, payment, refund)) write_refund(json, order, refund, currency);
   json.end_array();
 }
 
@@ -281,8 +320,11 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   write_occasion(json, order.show_id(), shows);
   if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   json.key("items").begin_array();
-  for (const LineItem& item : order.items()) write_item(json, order, item, viewer, currency);
+  for (const LineItem& item : order.items())
+    if (!order.is_extra(item.ticket)) write_item(json, order, item, viewer, currency);
   json.end_array();
+  write_extras(json, order, currency);
+  write_pay_later(json, id, order, currency);
   money("total", order.total());
   write_price_parts(json, order, currency);
   write_records(json, order, currency);
@@ -336,11 +378,13 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
   json.key("total").raw(to_decimal(order.total(), currency));
   json.key("tickets").begin_array();
   if (order.show)
-    std::for_each(order.show->seats.begin(), order.show->seats.end(), write_one);
+    std::ranges::for_each(order.show->tickets(), write_one);
   else
     write_one({order.ticket.id, order.ticket.price});
   json.end_array();
   if (!order.show) return;
+  write_extras(json, order, currency);
+  if (order.pay_later()) json.field("paysLater", true);
   json.field("showId", order.show->id.hex());
   write_price_parts(json, order, currency);
   if (order.show->is_offer) json.field("offer", true);

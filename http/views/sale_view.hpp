@@ -28,19 +28,21 @@ void write_money(JsonWriter& json, std::string_view name, Money amount, const Cu
 
 void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
                 const Currency& currency, const Occasions& shows = {});
-void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency);
+void write_refund(JsonWriter& json, const Order::State& order, const Refund& refund,
+                  const Currency& currency);
 void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency);
 
 // The fields that answers and events have in common.
-void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& currency);
+void write_refund_facts(JsonWriter& json, const Refund& refund, bool is_for_show,
+                        const Currency& currency);
 void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currency& currency);
 
 // The fields that an order gains after its sale: refundStatus, disputeStatus, ticketStatus, and
 // `test` if `marks_test` is set. Each is left out until it applies.
 void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_test);
 
-// The fields total and tickets; for a show also showId, what the total includes, offer and
-// showCancelled.
+// The fields total and tickets; for a show also extras, showId, what the total includes, offer,
+// paysLater and showCancelled.
 void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Currency& currency);
 
 // Test payments are added up apart from real ones.

@@ -43,7 +43,8 @@ struct SoldTickets {
         node.journal(), std::move(query), page, scan, [&] { return examined >= page.limit; },
         [&](const TicketRow& row) {
           ++examined;
-          return !is_seller || (row.state.listing.owner == wanted.user && row.state.sale());
+          return !is_seller || (row.state.listing.owner == wanted.user && row.state.sale() &&
+                                !row.state.is_extra());
         });
   }
   [[nodiscard]] Answered<Page<Item>> read_bought(const ListReaders& node,
@@ -56,7 +57,8 @@ struct SoldTickets {
       const OrderRow& order = orders->rows[i];
       const std::size_t before = found.rows.size();
       for (const LineItem& item : order.state.items()) {
-        if (order.state.status != Order::Status::complete || order.state.find_return(item.ticket))
+        if (order.state.status != Order::Status::complete || order.state.find_return(item.ticket) ||
+            order.state.is_extra(item.ticket))
           continue;
         const ShardNumber shard = node.runtime().shards.shard_of(item.ticket.slot());
         const auto ticket = stored_aggregate<Ticket>(node.journal(), shard, item.ticket);

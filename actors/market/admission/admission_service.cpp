@@ -56,7 +56,7 @@ Answered<std::vector<Pass>> passes_in(const OrderId& id, const Order::State& ord
   const bool is_buyer = may(user, Action::view_order, order.buyer);
   const Ticket::Claimant claimant{user, is_buyer ? std::optional{id} : std::nullopt};
   std::vector<Pass> passes;
-  for (std::size_t i = 0; i < items.size(); ++i) {
+  for (std::size_t i = 0; i < order.places(); ++i) {
     const Ticket::State& ticket = *tickets.at(i).state;
     if (ticket.hold && ticket.hold->order == id && !ticket.hold->sold)
       return failed_with(Failure::unavailable);  // it is about to record the sale

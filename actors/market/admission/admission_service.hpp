@@ -34,7 +34,8 @@ struct TicketSelection {
   enum class Kind : std::uint8_t { sold_by = 1, bought_by = 2, received_by = 3 };
   Kind kind = Kind::sold_by;
   UserId user;
-  std::optional<ShowId> show = {};  // of sold_by; nullopt: standalone tickets
+  std::optional<ShowId> show =
+      {};  // sold_by: nullopt lists standalone tickets. bought_by: only its shard is read
 };
 constexpr TicketSelection::Kind last_of(TicketSelection::Kind) {
   return TicketSelection::Kind::received_by;

@@ -53,6 +53,7 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
         phrase("The seller has stopped the sale, so tickets cannot be resold for now"));
   offer.cap_percent = show.resale_cap_percent;
   offer.until = show.trade_ends_at;
+  if (!by_payout) offer.fee = show.resale_fee;
   co_return co_await if_order_allows(call, pass, offer);
 }
 

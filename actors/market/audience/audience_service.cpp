@@ -1,5 +1,6 @@
 #include "actors/market/audience/audience_service.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -190,15 +191,25 @@ struct Addresses {
 };
 
 CounterMovement movement_of(const OrderId&, const Order::State& order, std::size_t index) {
-  const Order::Payment& payment = order.payments.front();
+  const bool is_sale = index < first_unapplied_movement;
+  const Order::Payment& payment = is_sale
+                                      ? *order.captured_payment()
+                                      : order.payments.at((index - first_unapplied_movement) / 2);
+  if (!is_sale) index %= 2;
   const CounterSale& sale = *payment.counter();
   CounterMovement movement{order.ended_at,    sale.member,    sale.tender,  index > 0,
                            payment.is_test(), order.places(), order.total()};
+  if (!is_sale) {
+    movement.at = payment.at;
+    movement.tickets = 0;
+    movement.amount = payment.books.value().unapplied.value();
+  }
   if (index == 0) return movement;
   const Refund& refund = payment.refunds.at(index - 1);
   movement.at = refund.at;
   movement.member = refund.member.value();
-  movement.tickets = refund.tickets.size();
+  movement.tickets = static_cast<std::uint64_t>(
+      std::ranges::count_if(refund.tickets, [](const TicketId& id) { return !is_extra(id); }));
   movement.amount = refund.amount;
   return movement;
 }

@@ -23,15 +23,17 @@ Task<Seen<Order>> assign(Invocation call, ShowId show, Allocator::Command comman
 // What the box office has printed stays valid when it adds a first address.
 bool is_correction(const Order::State& order, const std::string& email) {
   const std::string former = order.contact.value_or(Contact{}).email;
-  return (!former.empty() || order.guest) && !email.empty() &&
+  return (!former.empty() || (order.guest && !order.is_from_box_office())) && !email.empty() &&
          mailbox_name(former) != mailbox_name(email);
 }
 
 Task<Seen<Order>> store(const Invocation& call, OrderId id, const Order::State& order,
                         Contact contact) {
-  if (!is_correction(order, contact.email))
-    return call.market.orders.ask(id, Order::Command{Order::SetContact{std::move(contact)}},
-                                  call.ask_options());
+  if (!is_correction(order, contact.email)) {
+    Order::SetContact set{std::move(contact)};
+    if (all_nodes_read_release_0_5()) set.may_reissue = true;
+    return call.market.orders.ask(id, Order::Command{std::move(set)}, call.ask_options());
+  }
   const CodeId code{call.market.ids.new_payment_id(id.slot()).bytes()};
   return assign(
       call, order.clearer(),
@@ -56,7 +58,8 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
   const bool is_allowed = may(call.caller, Action::view_order, order.buyer) ||
                           (call.caller.is_operator && contact == Contact{});
   if (!is_allowed) {
-    if (!order.counter()) co_return rejected_as(Rejection::not_owner);
+    if (!order.is_from_box_office() && !order.pay_later())
+      co_return rejected_as(Rejection::not_owner);
     co_await authorise(call, Action::sell_at_counter, sale.seller);
   }
   const bool is_online_guest = order.guest && order_of_guest(order.buyer);
@@ -70,7 +73,8 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
           Rejection::contact_not_changeable,
           phrase("Your tickets are still being mailed. Try again when they have arrived"));
   }
-  if (order.guest && contact != Contact{}) contact.email = order.contact.value_or(Contact{}).email;
+  if (order.guest && is_allowed && contact != Contact{})
+    contact.email = order.contact.value_or(Contact{}).email;
   co_return co_await contacts::store(call, id, order, std::move(contact));
 }
 
@@ -116,7 +120,7 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   auto read = co_await contacts::supported_order(call, id);
   const Order::State& order = *read.state;
   if (order.status != Order::Status::complete || order.is_called_off ||
-      order.returns.size() == order.places())
+      order.returned_tickets() == order.places())
     co_return rejected_as(Rejection::mail_not_resendable, phrase("The order has no valid tickets"));
   if (order_of_guest(order.buyer) && order.contact.value_or(Contact{}).email.empty())
     co_return rejected_as(Rejection::mail_not_resendable,

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/questions.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/runtime/answers.hpp"
 #include "base/phrase.hpp"
@@ -49,6 +50,12 @@ inline void set_message(Refusal& refusal, const Phrase& message) {
   Refusal refusal{why, 0, {}};
   if (!message.empty()) set_message(refusal, message);
   return tl::unexpected(std::move(refusal));
+}
+
+[[nodiscard]] inline tl::unexpected<Refusal> refusal_of(const AnswerFault& fault) {
+  auto refused = rejected_as(Rejection::invalid_answer, fault.message);
+  refused.value().detail = fault.field;
+  return refused;
 }
 
 [[nodiscard]] inline bool is(const Refusal& refusal, Rejection rejection) {

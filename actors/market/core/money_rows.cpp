@@ -12,8 +12,9 @@ namespace usher {
 
 std::string money_prefix(MoneyList list, const UserId& payee) {
   const std::string prefix(1, static_cast<char>(list));
-  return list == MoneyList::of_payee || list == MoneyList::at_counter ? prefix + owner_prefix(payee)
-                                                                      : prefix;
+  const bool is_of_payee =
+      list == MoneyList::of_payee || list == MoneyList::at_counter || list == MoneyList::reserved;
+  return is_of_payee ? prefix + owner_prefix(payee) : prefix;
 }
 
 void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows) {
@@ -34,11 +35,15 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
         add(MoneyList::disputes, dispute.answer_by.value_or(dispute.changed_at));
     if (balances[LedgerAccount::held] != 0 && books.hold) add(MoneyList::held, payment.at);
     if (balances[LedgerAccount::counter_owed] != 0) add(MoneyList::at_counter, payment.at);
+    for (const Refund& refund : payment.refunds)
+      if (refund.awaits_funds) add(MoneyList::unfunded, refund.at);
     const bool may_be_at_risk = books.resale || !payment.disputes.empty();
     if (!books.needs_review &&
         (payee_owes || (may_be_at_risk && share_at_risk(order, payment) != Money{})))
       add(MoneyList::of_payee, payment.at);
   }
+  if (order.pay_later() && !order.has_ended())
+    times[money_prefix(MoneyList::reserved, order.show.value().seller)] = order.deadline;
   if (const auto stranded = stranded_tickets(order); !stranded.empty())
     times[money_prefix(MoneyList::stranded, {})] = stranded.front().at;
   for (const auto& [prefix, at] : times)

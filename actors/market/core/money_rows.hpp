@@ -1,4 +1,4 @@
-// The lists of orders whose money needs attention. Only a payment with books stands in them.
+// The lists of orders whose money needs attention.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace usher {
 
-// Persisted: never renumber. The key continues with the payee for `of_payee` and `at_counter`, and
+// Persisted: never renumber. The key continues with the payee if the list is a payee's, and
 // then with a time and the order's id. The earliest comes first.
 enum class MoneyList : std::uint8_t {
   debts = 1,       // a buyer is owed money, the payee owes some, or the order needs a review
@@ -19,8 +19,10 @@ enum class MoneyList : std::uint8_t {
   of_payee = 4,    // the payee owes money, or has released money at risk
   stranded = 5,    // a ticket came back to a closed account
   at_counter = 6,  // the payee owes a buyer money at the box office
+  reserved = 7,    // the payee's unpaid orders that are paid later, by their deadline
+  unfunded = 8,    // a refund waits for money in the shop's balance at the gateway
 };
-constexpr MoneyList last_of(MoneyList) { return MoneyList::at_counter; }
+constexpr MoneyList last_of(MoneyList) { return MoneyList::unfunded; }
 
 [[nodiscard]] std::string money_prefix(MoneyList list, const UserId& payee);
 void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows);

@@ -97,11 +97,11 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
   add_money_rows(id, state, rows);
-  if (state.status != Order::Status::complete) return rows;
-  if (state.show) {
+  const bool is_paid = state.status == Order::Status::complete;
+  if (state.show && is_paid)
     rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
-    add_seller_rows(id, state, rows);
-  }
+  if (state.show && (is_paid || state.pay_later())) add_seller_rows(id, state, rows);
+  if (!is_paid) return rows;
   const TicketReturn* returned = state.find_return(state.ticket.id);
   if (const UserId* payee = state.payee()) {
     ByteWriter by_payee;

@@ -10,7 +10,7 @@ std::string document_prefix(const UserId& seller, const std::string& number) {
 }
 
 void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows) {
-  if (!order.counter() && !order.show.value().tax_rate) return;
+  if (!order.counter() && !order.pay_later() && !order.show.value().tax_rate) return;
   const UserId& seller = order.show.value().seller;
   // `tie` orders the rows of one millisecond.
   const auto add = [&](View view, TimeMs at, std::size_t index, const std::string& tie = {}) {
@@ -24,9 +24,17 @@ void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<V
       add(View::documents, each.issued_at, each.index, each.number);
       rows.push_back({View::orders_by_reference, document_prefix(seller, each.number) + id.hex()});
     }
+  for (std::size_t i = 0; i < order.payments.size(); ++i) {
+    const Order::Payment& payment = order.payments[i];
+    if (payment.status != Order::PaymentStatus::unapplied) continue;
+    add(View::counter_movements, payment.at, first_unapplied_movement + 2 * i);
+    if (!payment.refunds.empty())
+      add(View::counter_movements, payment.refunds.front().at,
+          first_unapplied_movement + 2 * i + 1);
+  }
   if (!order.counter()) return;
   add(View::counter_movements, order.ended_at, 0);
-  const auto& refunds = order.payments.front().refunds;
+  const auto& refunds = order.captured_payment()->refunds;
   for (std::size_t i = 0; i < refunds.size(); ++i)
     if (refunds[i].member) add(View::counter_movements, refunds[i].at, i + 1);
 }

@@ -11,7 +11,11 @@
 
 namespace usher {
 
-// For a paid order of a show. Its sale at the box office has index 0, and its refunds follow.
+// An order's sale at the box office is its movement 0, and its refunds follow. From this index on,
+// each of its payments has two: a receipt that could not pay the order, and the paying back of it.
+inline constexpr std::size_t first_unapplied_movement = 1'000;
+
+// For an order of a show that is paid, or is to be paid later.
 void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows);
 // The prefix of the order with this document in View::orders_by_reference.
 [[nodiscard]] std::string document_prefix(const UserId& seller, const std::string& number);

@@ -83,7 +83,7 @@ activity::Step require_nothing_on_sale(Invocation call, UserId seller) {
 }
 
 activity::Step erase_contact(Invocation call, UserId /*buyer*/, OrderRow order) {
-  if (!order.state.contact) co_return {};
+  if (!order.state.contact && !order.state.answers) co_return {};
   const Order::Command erase = Order::SetContact{};
   co_await call.market.orders.ask(order.id, erase, call.ask_options());
   co_return {};

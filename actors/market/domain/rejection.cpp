@@ -160,6 +160,12 @@ std::string_view name_of(Rejection rejection) {
       return "second_factor_paused";
     case Rejection::second_factor_missing:
       return "second_factor_missing";
+    case Rejection::invalid_answer:
+      return "invalid_answer";
+    case Rejection::not_payable_later:
+      return "not_payable_later";
+    case Rejection::outside_entry_time:
+      return "outside_entry_time";
     case Rejection::not_returnable:
       return "not_returnable";
     case Rejection::invitation_for_another:

@@ -97,7 +97,10 @@ enum class Rejection : std::uint16_t {
   second_factor_missing,  // the organisation requires one
   invitation_for_another,
   not_returnable,
+  invalid_answer,  // Refusal::detail has the field
+  not_payable_later,
+  outside_entry_time,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::not_returnable; }
+constexpr Rejection last_of(Rejection) { return Rejection::outside_entry_time; }
 
 }  // namespace usher

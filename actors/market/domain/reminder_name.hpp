@@ -23,6 +23,9 @@ enum class ReminderName : std::uint8_t {
   closing = 11,       // an account was closed: check it until nothing needs its address
   check_holders = 12,  // a ticket came back: find out whether its holder still has an account
   invitation = 13,     // an invitation to an organisation expires
+  pay_later = 14,      // remind the buyer of an order that is paid later, or end it
+  erase_answers = 15,  // the period for which an order keeps its answers is over
+  await_funds = 16,    // a refund waits until the shop's balance at the gateway covers it
   update_dates = 22,   // a production has changed: go on until all its shows have followed
   check_uses = 23,     // a code has reserved uses: find out how their orders ended
 };
@@ -33,7 +36,8 @@ enum class ReminderName : std::uint8_t {
   return name != ReminderName::expire && name != ReminderName::recheck &&
          name != ReminderName::release && name != ReminderName::closing &&
          name != ReminderName::check_holders && name != ReminderName::invitation &&
-         name != ReminderName::check_uses;
+         name != ReminderName::check_uses && name != ReminderName::pay_later &&
+         name != ReminderName::erase_answers;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

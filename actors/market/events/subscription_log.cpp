@@ -39,9 +39,17 @@ std::vector<std::string_view> subject_if_published(const Record& record, std::st
   return {subject};
 }
 
+bool is_of_an_extra(const Record& record) {
+  const auto id = key_of<Ticket>(record.stream);
+  if (!id || !is_extra(*id)) return false;
+  const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
+  return event && Ticket::listing_in(*event).show;
+}
+
 }  // namespace
 
 std::vector<std::string_view> subjects_of(const Record& record) {
+  if (is_of_an_extra(record)) return {};
   switch (static_cast<RecordType>(record.type)) {
     case RecordType::ticket_created:
       return {"ticket:created"};

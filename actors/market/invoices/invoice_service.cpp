@@ -33,8 +33,8 @@ struct OrdersToBill {
 };
 
 struct Documents {
-  static constexpr QueryId id = QueryNumber::documents;
-  using Item = DocumentSummary;
+  static constexpr QueryId id = QueryNumber::documents_by_rate;
+  using Item = RatedDocument;
   SellerPeriod period;
   PageRequest page;
 
@@ -47,6 +47,22 @@ struct Documents {
   }
 };
 
+// Below cluster version 14, where a document has one rate.
+struct PlainDocuments {
+  static constexpr QueryId id = QueryNumber::documents;
+  using Item = DocumentSummary;
+  SellerPeriod period;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return paged(runtime.lists, page); }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    return read_period<Item>(runtime.journal, View::documents, period, page, scan,
+                             [](const OrderId&, const Order::State& order, std::size_t index) {
+                               return summary_of(order.documents.value().at(index)).summary;
+                             });
+  }
+};
+
 InvoicerId invoicer_of(const UserId& seller) {
   return id_from_hash<InvoicerId>(seller.text, "invoicer");
 }
@@ -54,19 +70,22 @@ InvoicerId invoicer_of(const UserId& seller) {
 }  // namespace
 }  // namespace invoice_query
 
-DocumentSummary summary_of(const Document& document) {
-  return {document.order,      document.index,     document.number,  document.corrects,
-          document.buyer.name, document.issued_at, document.is_test, document.tax_rate,
-          document.gross(),    document.tax()};
+RatedDocument summary_of(const Document& document) {
+  return {
+      {document.order, document.index, document.number, document.corrects, document.buyer.name,
+       document.issued_at, document.is_test, document.tax_rate, document.gross(), document.tax()},
+      document.sums_by_rate()};
 }
 
 InvoiceService::InvoiceService(RemoteQueries& queries) : queries_(queries) {
-  define_lists<invoice_query::OrdersToBill, invoice_query::Documents>(queries, queries.runtime());
+  define_lists<invoice_query::OrdersToBill, invoice_query::Documents,
+               invoice_query::PlainDocuments>(queries, queries.runtime());
 }
 
 Task<Seen<Invoicer>> InvoiceService::ask(UserId seller, Invoicer::Command command,
                                          AskOptions options) const {
-  if (!all_nodes_read_release_0_4()) return answered<Seen<Invoicer>>(awaits_upgrade());
+  if (!all_nodes_read_release_0_4() || !all_nodes_read(command))
+    return answered<Seen<Invoicer>>(awaits_upgrade());
   return ask_aggregate<Invoicer>(queries_.door(), invoice_query::invoicer_of(seller),
                                  std::move(command), options);
 }
@@ -79,8 +98,9 @@ Task<Seen<Invoicer>> InvoiceService::get(UserId seller, TimeMs deadline) const {
 
 Task<Seen<Order>> InvoiceService::note(Document document, AskOptions options) const {
   const OrderId order = document.order;
-  return ask_aggregate<Order>(queries_.door(), order, Order::NoteDocument{std::move(document)},
-                              options);
+  Order::NoteDocument note{std::move(document)};
+  if (all_nodes_read_release_0_5()) note.may_reissue = true;
+  return ask_aggregate<Order>(queries_.door(), order, std::move(note), options);
 }
 
 Task<Page<OrderRow>> InvoiceService::orders_to_bill(std::optional<UserId> seller,
@@ -90,12 +110,20 @@ Task<Page<OrderRow>> InvoiceService::orders_to_bill(std::optional<UserId> seller
                    invoice_query::OrdersToBill{std::move(seller), std::move(page)});
 }
 
-Task<Page<DocumentSummary>> InvoiceService::documents_in(SellerPeriod period,
-                                                         PageRequest page) const {
-  if (!all_nodes_read_release_0_4())
-    return answered<Page<DocumentSummary>>(Page<DocumentSummary>{});
-  return read_list(queries_, queries_.runtime(),
-                   invoice_query::Documents{std::move(period), std::move(page)});
+Task<Page<RatedDocument>> InvoiceService::documents_in(SellerPeriod period,
+                                                       PageRequest page) const {
+  Page<RatedDocument> found;
+  if (!all_nodes_read_release_0_4()) co_return found;
+  if (all_nodes_read_release_0_5()) {
+    const invoice_query::Documents query{std::move(period), std::move(page)};
+    co_return co_await read_list(queries_, queries_.runtime(), query);
+  }
+  const invoice_query::PlainDocuments query{std::move(period), std::move(page)};
+  const auto plain = co_await read_list(queries_, queries_.runtime(), query);
+  found.next = plain.next;
+  for (const DocumentSummary& each : plain.rows)
+    found.rows.push_back({each, {{each.tax_rate, each.gross, each.tax}}});
+  co_return found;
 }
 
 template struct Compiled<Invoicer>;

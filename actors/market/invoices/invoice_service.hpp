@@ -24,7 +24,11 @@ struct DocumentSummary {
   Money gross;
   Money tax;
 };
-[[nodiscard]] DocumentSummary summary_of(const Document& document);
+struct RatedDocument {
+  DocumentSummary summary;
+  std::vector<RateSum> rates;
+};
+[[nodiscard]] RatedDocument summary_of(const Document& document);
 
 class InvoiceService {
  public:
@@ -39,7 +43,7 @@ class InvoiceService {
   // Of one seller or of all, by seller and time of payment. Shards that are down are left out.
   Task<Page<OrderRow>> orders_to_bill(std::optional<UserId> seller, PageRequest page) const;
   // Oldest first.
-  Task<Page<DocumentSummary>> documents_in(SellerPeriod period, PageRequest page) const;
+  Task<Page<RatedDocument>> documents_in(SellerPeriod period, PageRequest page) const;
 
  private:
   RemoteQueries& queries_;

@@ -13,6 +13,7 @@ std::string party_text(const Party& party, const Language& language) {
   std::string text = party.name;
   const auto add = [&text](const std::string& line) { text += (text.empty() ? "" : "\n") + line; };
   if (!party.address.empty()) add(party.address);
+  if (party.country) add(language.country(*party.country));
   if (!party.tax_id.empty()) add(language.say("Tax number: {text}", {{"text", party.tax_id}}));
   return text;
 }
@@ -36,10 +37,21 @@ std::string line_text(const std::string& stored, const Language& language) {
 
 std::string payment_text(const Document& document, const Language& language) {
   std::string way = language.say("online");
-  if (document.tender)
-    way = document.tender == Tender::cash ? language.say("in cash")
-                                          : language.say("at the card terminal");
+  if (document.tender) way = language.say("at the card terminal");
+  if (document.tender == Tender::cash) way = language.say("in cash");
+  if (document.tender == Tender::transfer) way = language.say("by bank transfer");
   return language.date(document.paid_at, document.time_zone) + ", " + way;
+}
+
+void add_how_to_pay(const Document& document, const PaymentDue& due, PrintedDocument& page) {
+  const Language& language = page.language;
+  page.facts.emplace_back(language.say("Pay by"), language.date(due.pay_by, document.time_zone));
+  if (!due.bank) return;
+  page.facts.emplace_back(language.say("Account holder"), due.bank->holder);
+  page.facts.emplace_back("IBAN", in_groups_of_four(due.bank->iban));
+  if (!due.bank->bic.empty()) page.facts.emplace_back("BIC", due.bank->bic);
+  page.facts.emplace_back(language.say("Payment reference"),
+                          in_groups_of_four(payment_reference(document.order)));
 }
 
 }  // namespace
@@ -66,15 +78,26 @@ PrintedDocument printed(const Document& document, const Currency& currency,
     page.facts.emplace_back(say("Test"), say("This was a test sale. No real money was paid."));
   page.facts.emplace_back(say("Date"), language.date(document.issued_at, document.time_zone));
   if (!document.corrects.empty())
-    page.facts.emplace_back(say("Corrects"), say("Invoice {text}", document.corrects));
+    page.facts.emplace_back(document.is_replacement ? say("Replaces") : say("Corrects"),
+                            say("Invoice {text}", document.corrects));
   page.facts.emplace_back(say("Order"), document.order.hex());
   page.facts.emplace_back(say("Admission to"), document.supply);
-  if (document.index == 0) page.facts.emplace_back(say("Paid"), payment_text(document, language));
+  if (document.is_invoice() && document.due) add_how_to_pay(document, *document.due, page);
+  if (document.is_invoice() && !document.due)
+    page.facts.emplace_back(say("Paid"), payment_text(document, language));
 
-  const std::string tax = say("Tax {text}%", tax_rate_text(document.tax_rate));
-  page.header = {say("Ticket"), say("Net"), tax, say("Total")};
+  const auto rate_text = [&](const std::optional<std::uint64_t>& rate) {
+    return rate ? say("Tax {text}%", tax_rate_text(*rate)) : say("Donation, without tax");
+  };
+  const auto rates = document.sums_by_rate();
+  const bool has_one_rate = rates.size() == 1 && rates.front().rate;
+  const bool has_extras = std::ranges::any_of(
+      document.lines, [](const DocumentLine& line) { return line.extra.has_value(); });
+  page.header = {has_extras ? say("Item") : say("Ticket"), say("Net"),
+                 has_one_rate ? rate_text(rates.front().rate) : say("Tax"), say("Total")};
   for (const DocumentLine& line : document.lines) {
     std::string text = "1 × " + line_text(line.text, language);
+    if (!has_one_rate) text += '\n' + rate_text(document.tax_rate_of(line));
     if (line.parts.discount != Money{})
       text += '\n' + say("After a discount of {text}", amount(line.parts.discount.minor));
     if (line.parts.fee != Money{})
@@ -82,6 +105,11 @@ PrintedDocument printed(const Document& document, const Currency& currency,
     page.rows.push_back({std::move(text), amount(line.gross.minor - line.parts.tax.minor),
                          amount(line.parts.tax.minor), amount(line.gross.minor)});
   }
+  if (rates.size() > 1)
+    for (const RateSum& sum : rates)
+      page.rows.push_back({say("Subtotal: {text}", rate_text(sum.rate)),
+                           amount(sum.gross.minor - sum.tax.minor), amount(sum.tax.minor),
+                           amount(sum.gross.minor)});
   page.total = {is_credit ? say("Total credited") : say("Total"),
                 amount(document.gross().minor - document.tax().minor), amount(document.tax().minor),
                 amount(document.gross().minor)};

@@ -31,6 +31,18 @@ std::string utf8(const icu::UnicodeString& text) {
 }  // namespace
 }  // namespace languages
 
+bool is_iso_country(std::string_view code) {
+  for (const char* const* each = icu::Locale::getISOCountries(); *each; ++each)
+    if (code == *each) return true;
+  return code == "XK";  // Kosovo, which ISO has not assigned
+}
+
+std::string Language::country(const std::string& code) const {
+  icu::UnicodeString name;
+  return languages::utf8(
+      icu::Locale{"", code.c_str()}.getDisplayCountry(languages::locale_of(tag_), name));
+}
+
 Language::Language(std::string_view tag) {
   if (tag.empty() || tag.size() > languages::tag_bytes_max) return;
   const icu::Locale locale = languages::locale_of(std::string{tag});

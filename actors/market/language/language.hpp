@@ -17,6 +17,9 @@ namespace usher {
 
 struct Catalogue;
 
+// An ISO 3166-1 alpha-2 code in capitals.
+[[nodiscard]] bool is_iso_country(std::string_view code);
+
 class Language {
  public:
   using Argument = std::pair<const char*, std::variant<std::string, std::uint64_t>>;
@@ -39,6 +42,7 @@ class Language {
                                                  const Phrase& message) const;
 
   [[nodiscard]] std::string amount(Money amount, const Currency& currency) const;
+  [[nodiscard]] std::string country(const std::string& code) const;
   [[nodiscard]] std::string date(TimeMs time, std::string_view zone) const;
   [[nodiscard]] std::string time(TimeMs time, std::string_view zone) const;
   [[nodiscard]] std::string time_with_zone(TimeMs time, std::string_view zone) const;

@@ -15,7 +15,7 @@ Money due_back(const OrderId& id, const Order::State& order, const LineItem& lin
                const Ticket::State& ticket) {
   if (order.is_called_off || is_forfeited(order, line.ticket)) return line.price;
   if (const TicketResale* resale = order.find_resale(line.ticket))
-    return resale->by_payout ? Money{} : std::min(resale->price, line.price);
+    return resale->refund_of(line.price);
   const Ticket::Hold* sale = ticket.sale();
   const bool is_current = (sale && sale->order == id) || (ticket.hold && ticket.hold->order == id);
   const bool is_resold = std::any_of(ticket.resales.begin(), ticket.resales.end(),
@@ -49,7 +49,7 @@ void check_ledger(const ReplayedStates<Ticket>& tickets, const ReplayedStates<Or
         covers[order.ticket.id] -= resale->withheld.minor;
       if (payment.books->needs_review) continue;
 
-      Money due = order.total();
+      Money due = payment.books->unapplied.value_or(order.total());
       if (&payment == order.captured_payment()) {
         due = {};
         for (const LineItem& line : order.items())

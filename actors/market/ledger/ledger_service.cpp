@@ -10,6 +10,7 @@
 #include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/shows/local_time.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "persistence/journal/after_restore.hpp"
 
@@ -66,6 +67,21 @@ struct Months {
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
       return node.totals.months_of(shard, payee ? &*payee : nullptr);
+    });
+  }
+};
+
+struct LocalMonths {
+  static constexpr QueryId id = QueryNumber::local_months;
+  using Item = MonthTotals;
+  std::optional<UserId> payee;
+  std::string zone;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const { return Months{payee}.plan(node); }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    if (!is_time_zone(zone)) return failed_with(Failure::unavailable);
+    return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
+      return node.totals.local_months_of(shard, payee ? &*payee : nullptr, zone);
     });
   }
 };
@@ -173,8 +189,10 @@ struct ShowOrders {
   }
 };
 
+template <LedgerScope Scope>
 struct Lines {
-  static constexpr QueryId id = QueryNumber::ledger_lines;
+  static constexpr QueryId id =
+      Scope == LedgerScope::venue ? QueryNumber::venue_lines : QueryNumber::ledger_lines;
   using Item = LedgerPart;
   std::uint64_t shard = 0;
   Offset from = 0;
@@ -187,7 +205,7 @@ struct Lines {
   }
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     if (!scan.covers(number(node))) return failed_with(Failure::unavailable);
-    auto part = read_ledger(node.runtime.journal, number(node), from);
+    auto part = read_ledger(node.runtime.journal, number(node), from, Scope);
     if (!part) return tl::unexpected{part.error()};
     scan.add_entry({});
     return Page<Item>{{*std::move(part)}, {}};
@@ -230,12 +248,21 @@ LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, Paym
       started_at_(queries.runtime().clock.now_ms()) {
   using namespace ledger_query;
   define_lists<Months, RecentSales, UnpaidPayees, UnopenedOrders, BackupTimes, OrdersIn, OpenSteps,
-               ShowOrders, Lines>(queries, *readers_);
+               ShowOrders, LocalMonths, Lines<LedgerScope::ledger>, Lines<LedgerScope::venue>>(
+      queries, *readers_);
 }
 
 Task<std::vector<MonthTotals>> LedgerService::months_of(std::optional<UserId> payee) const {
   const ledger_query::Months query{std::move(payee)};
   const auto page = co_await ledger_query::run(queries_, *readers_, query);
+  co_return ledger_query::merged(page.rows);
+}
+
+Task<std::vector<MonthTotals>> LedgerService::local_months_of(std::optional<UserId> payee,
+                                                              std::string zone) const {
+  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
+  const ledger_query::LocalMonths query{std::move(payee), std::move(zone)};
+  const auto page = co_await read_list(queries_, *readers_, query);
   co_return ledger_query::merged(page.rows);
 }
 
@@ -288,6 +315,8 @@ Task<Page<AggregateRow<Seller>>> LedgerService::open_steps(PageRequest page) con
 
 Task<Page<OrderRow>> LedgerService::orders_in(MoneyList list, UserId payee,
                                               PageRequest page) const {
+  if (list >= MoneyList::reserved && !all_nodes_read_release_0_5())
+    return answered<Page<OrderRow>>(Page<OrderRow>{});
   return ledger_query::run(queries_, *readers_,
                            ledger_query::OrdersIn{list, std::move(payee), std::move(page)});
 }
@@ -296,8 +325,13 @@ Task<Page<OrderRow>> LedgerService::paid_orders_of(ShowId show, PageRequest page
   return ledger_query::run(queries_, *readers_, ledger_query::ShowOrders{show, std::move(page)});
 }
 
-Task<LedgerPart> LedgerService::read(ShardNumber shard, Offset from) const {
-  auto page = co_await ledger_query::run(queries_, *readers_, ledger_query::Lines{shard, from});
+Task<LedgerPart> LedgerService::read(ShardNumber shard, Offset from, LedgerScope scope) const {
+  using ledger_query::Lines, ledger_query::run;
+  if (scope == LedgerScope::venue && !all_nodes_read_release_0_5()) co_return awaits_upgrade();
+  auto reading = scope == LedgerScope::venue
+                     ? run(queries_, *readers_, Lines<LedgerScope::venue>{shard, from})
+                     : run(queries_, *readers_, Lines<LedgerScope::ledger>{shard, from});
+  auto page = co_await std::move(reading);
   if (page.rows.empty()) co_return failed_with(Failure::unavailable);
   co_return std::move(page.rows.front());
 }

@@ -26,6 +26,9 @@ class LedgerService {
 
   // Of the whole shop without a payee. One row for each month and mode, oldest first.
   Task<std::vector<MonthTotals>> months_of(std::optional<UserId> payee) const;
+  // The same in a time zone, with the entries of a venue's books. It needs cluster version 14.
+  Task<std::vector<MonthTotals>> local_months_of(std::optional<UserId> payee,
+                                                 std::string zone) const;
   // One bucket for each start, as ShardTotals::recent_sales_of(). It needs cluster version 14.
   Task<std::vector<SalesBucket>> recent_sales_of(UserId payee, std::vector<TimeMs> starts) const;
   // The payees who have a payable or a receivable balance, in the order of their ids.
@@ -34,10 +37,11 @@ class LedgerService {
   Task<Page<AggregateRow<Seller>>> open_steps(PageRequest page) const;
   // Some of the orders whose books are not opened yet.
   Task<std::vector<OrderId>> unopened_orders(std::size_t limit) const;
-  // `payee` is for MoneyList::of_payee and MoneyList::at_counter.
+  // `payee` is for the lists that are a payee's.
   Task<Page<OrderRow>> orders_in(MoneyList list, UserId payee, PageRequest page) const;
   Task<Page<OrderRow>> paid_orders_of(ShowId show, PageRequest page) const;
-  Task<LedgerPart> read(ShardNumber shard, Offset from) const;
+  Task<LedgerPart> read(ShardNumber shard, Offset from,
+                        LedgerScope scope = LedgerScope::ledger) const;
 
   Task<Seen<Seller>> get_payee(UserId payee, TimeMs deadline) const;
   Task<Seen<Seller>> ask_payee(UserId payee, Seller::Command command, AskOptions options) const;

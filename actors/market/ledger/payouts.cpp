@@ -12,6 +12,7 @@
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
+#include "base/invariant.hpp"
 
 namespace usher {
 namespace payouts {
@@ -27,6 +28,7 @@ Task<Seen<Seller>> tell_payee(Invocation call, UserId payee, Seller::Command com
 }
 
 Task<Seen<Order>> offset(Invocation call, const PayeeDebt& debt, Money amount, bool is_last) {
+  INVARIANT(amount >= Money{} && amount <= debt.amount);
   return call.market.orders.ask(
       debt.order, Order::Command{Order::Offset{debt.payment, debt.credited, amount, is_last}},
       call.ask_options());
@@ -89,6 +91,7 @@ Task<bool> is_blocked(Invocation call, UserId payee) {
 
 // The caller has just looked for the step at the gateway, because idempotency keys expire.
 Task<Seen<Seller>> move_money(Invocation call, UserId payee, std::string account, PayoutStep step) {
+  INVARIANT(step.kind != PayoutStep::Kind::offset && step.amount > Money{} && !account.empty());
   std::function<AdminResult<Transfer>()> work = [admin = call.market.ledger.gateway().admin(),
                                                  payee, account, step] {
     return step.reverses ? admin->reverse_transfer(step)

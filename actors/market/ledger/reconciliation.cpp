@@ -285,8 +285,9 @@ void GatewayLedger::note_payment(const Order::Payment& payment) {
 
 PaymentDifferences GatewayLedger::compare(const OrderId& id, const Order::State& order) {
   PaymentDifferences found;
-  if (order.is_free() || order.counter()) return found;
+  if (order.is_free()) return found;
   for (const Order::Payment& payment : order.payments) {
+    if (payment.counter()) continue;
     if (payment.mode() != scope_.mode && payment.mode() != PaymentMode::unrecorded) continue;
     note_payment(payment);
     PaymentComparison{*this, scope_, id, order, payment, found}.run();

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "base/invariant.hpp"
+
 namespace usher {
 
 TimeMs BalanceHistory::day_of(TimeMs time) {
@@ -59,18 +61,28 @@ std::vector<Treasury::DayCosts> BalanceHistory::costs_by_day(PaymentMode mode) c
   std::map<std::string, std::map<TimeMs, double>> rates;  // by currency
   for (const auto& [id, change] : changes_)
     if (change.rate > 0) rates[change.currency].emplace(change.at, change.rate);
-  std::map<TimeMs, double> sums;
+  struct Sums {
+    double costs = 0;
+    double paid_out = 0;
+  };
+  std::map<TimeMs, Sums> sums;
   for (const auto& [id, change] : changes_) {
     const auto& known = rates[change.currency];
     if (known.empty() || (change.account && !claimed_sources_.contains(change.source))) continue;
     const auto later = known.upper_bound(change.at);
     const double nearest = (later == known.begin() ? later : std::prev(later))->second;
-    sums[day_of(change.at)] +=
-        static_cast<double>(change.cost) / (change.rate > 0 ? change.rate : nearest);
+    const double rate = change.rate > 0 ? change.rate : nearest;
+    INVARIANT(rate > 0);
+    Sums& sum = sums[day_of(change.at)];
+    sum.costs += static_cast<double>(change.cost) / rate;
+    sum.paid_out += static_cast<double>(change.paid_out) / rate;
   }
   std::vector<Treasury::DayCosts> costs;
   costs.reserve(sums.size());
-  for (const auto& [day, sum] : sums) costs.push_back({mode, day, Money{std::llround(sum)}});
+  for (const auto& [day, sum] : sums) {
+    costs.push_back({mode, day, Money{std::llround(sum.costs)}});
+    if (const Money paid{std::llround(sum.paid_out)}; paid != Money{}) costs.back().paid_out = paid;
+  }
   return costs;
 }
 

@@ -33,8 +33,8 @@ class BalanceHistory {
 
   // Marks a charge or a transfer as this shop's. Others may share the gateway's account.
   void claim(const std::string& id);
-  // The fees of what was claimed, and those of the account itself. A fee in another currency is
-  // converted at its own rate, or else at that of the last conversion before it.
+  // The fees of what was claimed, and the fees and payouts of the account itself. A fee in another
+  // currency is converted at its own rate, or else at that of the last conversion before it.
   [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(PaymentMode mode) const;
 
  private:

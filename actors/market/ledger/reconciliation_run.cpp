@@ -333,7 +333,8 @@ class Run {
       if (report->is_known) known.insert(each.first);
       append(status_.differences, report->differences);
     }
-    for (const Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
+    for (Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
+      if (!all_nodes_read_release_0_5()) costs.paid_out.reset();
       if (std::count(posted_costs_.begin(), posted_costs_.end(), costs) > 0) continue;
       if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
     }

@@ -74,6 +74,8 @@ class AccountLetter : Letter {
         return line(
             "Your organisation now requires a second factor. If you have none, set one up in your "
             "account:");
+      case bank_account_changed:
+        return line("The bank account to which buyers transfer money was changed.");
       case ownership_begun:
         return line("You are now an owner of this organisation.");
       case second_factor_optional:

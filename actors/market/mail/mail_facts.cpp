@@ -47,7 +47,8 @@ bool has_lapsed(const Order::State& order) {
   const auto items = order.items();
   return order.status == Order::Status::cancelled ||
          std::all_of(items.begin(), items.end(), [&](const LineItem& item) {
-           return order.find_return(item.ticket) || order.find_resale(item.ticket);
+           return order.is_extra(item.ticket) || order.find_return(item.ticket) ||
+                  order.find_resale(item.ticket);
          });
 }
 
@@ -65,6 +66,23 @@ std::int64_t claimed_back(const Order::Payment& payment) {
   for (const Dispute& dispute : payment.disputes)
     if (dispute.status != Dispute::Status::won) sum += dispute.amount.minor;
   return sum;
+}
+
+void add_extras_and_terms(const Order::State& order, OrderNow& now) {
+  if (order.resale) now.resale_fee = std::min(order.resale->fee.value_or(Money{}), order.total());
+  if (!order.show) return;
+  for (const OrderedSeat& line : order.show->extras()) {
+    if (order.find_return(line.ticket)) continue;
+    if (now.extras.empty() || now.extras.back().first != line.category)
+      now.extras.emplace_back(line.category, 0);
+    ++now.extras.back().second;
+  }
+  const PayLater* terms = order.pay_later();
+  if (!terms) return;
+  now.pay_by = order.deadline;
+  now.due = amount_due(order, Tender::transfer);
+  now.bank = terms->bank;
+  now.has_invoice = terms->wants_invoice && order.show->tax_rate;
 }
 
 OrderNow order_now(const Order::State& order) {
@@ -91,6 +109,7 @@ OrderNow order_now(const Order::State& order) {
   });
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
+      if (order.is_extra(item.ticket)) continue;
       if (is_forfeited(order, item.ticket)) ++now.places;
       if (order.find_resale(item.ticket)) continue;
       ++now.places;
@@ -103,6 +122,7 @@ OrderNow order_now(const Order::State& order) {
     now.places = order.places();
   for (const TicketReturn& returned : order.returns)
     if (returned.void_reason) now.void_reason = *returned.void_reason;
+  add_extras_and_terms(order, now);
   return now;
 }
 
@@ -140,7 +160,8 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (request.kind == MailKind::message && facts.show &&
       request.quantity <= facts.show->messages.size())
     facts.message = facts.show->messages.at(request.quantity - 1);
-  if (order && is_outdated_restatement(request, *order, facts.show, call.market.now())) {
+  if (order && ((asks_to_pay(request.kind) && order->has_ended()) ||
+                is_outdated_restatement(request, *order, facts.show, call.market.now()))) {
     facts.overtaken = Overtaken::otherwise;
     co_return facts;
   }

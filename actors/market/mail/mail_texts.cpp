@@ -128,7 +128,9 @@ class OrderLetter : Letter {
               line("A free ticket for \"{name}\" was taken back, and its code no longer works.") +
                   order_link()};
     std::string body;
-    if (details_.is_at_counter)
+    if (request_.is_counter_money)
+      body = line("The seller has paid you back {amount} for \"{name}\".");
+    else if (details_.is_at_counter)
       body = line("{amount} for \"{name}\" was paid back at the box office.");
     else if (request_.by_operator)
       body = line(
@@ -172,6 +174,7 @@ class OrderLetter : Letter {
   }
 
   [[nodiscard]] std::string repayment_line() const {
+    if (request_.is_counter_money) return line("Contact the box office to get your money back.");
     if (details_.is_at_counter)
       return line("Bring paid tickets to the box office to get your money back.");
     if (request_.amount == Money{})
@@ -206,6 +209,41 @@ class OrderLetter : Letter {
   [[nodiscard]] std::string number_line() const {
     const auto id = OrderId::parse(request_.about);
     return id ? line("The order number is {text}.", OrderNumber::of(*id).text()) : "";
+  }
+
+  [[nodiscard]] std::string extra_lines() const {
+    std::string text;
+    for (const auto& [name, quantity] : details_.order.extras)
+      text += std::to_string(quantity) + " × " + one_line(name) + '\n';
+    return text.empty() ? text : line("The order also has:") + text;
+  }
+
+  [[nodiscard]] std::string transfer_lines() const {
+    const auto& bank = details_.order.bank;
+    const auto id = OrderId::parse(request_.about);
+    if (!bank || !id) return {};
+    return '\n' + line("To pay by bank transfer, send {text} to this account:", details_.due) +
+           line("Account holder: {text}", one_line(bank->holder)) +
+           line("IBAN: {text}", in_groups_of_four(bank->iban)) +
+           (bank->bic.empty() ? "" : line("BIC: {text}", bank->bic)) +
+           line("Reference: {text}", in_groups_of_four(payment_reference(*id))) + '\n';
+  }
+
+  [[nodiscard]] MailText reservation() const {
+    const bool is_reminder = request_.kind == MailKind::payment_reminder;
+    const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
+    return {is_reminder ? say("Your reservation is not paid yet: {title}")
+                        : say("Your reservation: {title}"),
+            line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
+                 "for you, total {amount}.") +
+                extra_lines() + number_line() +
+                line("Please pay by {text}, or the reservation ends. You get your tickets when "
+                     "your payment has arrived.",
+                     language_.time_with_zone(details_.order.pay_by, zone)) +
+                transfer_lines() +
+                line("You can pay at the box office, or by card with the link below.") +
+                (details_.order.has_invoice ? line("The link also has your invoice.") : "") +
+                order_link()};
   }
 
   [[nodiscard]] std::string order_line() const {
@@ -465,7 +503,7 @@ MailText OrderLetter::text() const {
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
                    "\"{name}\", total {amount}.") +
-                  number_line() +
+                  extra_lines() + number_line() +
                   (details_.order.has_new_codes
                        ? line("The address of this order was corrected, so the codes and links in "
                               "earlier mail no longer work.")
@@ -477,8 +515,21 @@ MailText OrderLetter::text() const {
                    "{amount}.") +
                   (details_.order.repays_reseller
                        ? line("That amount goes back to the card that paid for the ticket.") +
+                             (details_.resale_fee.empty()
+                                  ? ""
+                                  : line("The seller keeps a resale fee of {text} from it.",
+                                         details_.resale_fee)) +
                              link("/my-tickets")
                        : link(sales_page()))};
+    case MailKind::reservation:
+    case MailKind::payment_reminder:
+      return reservation();
+    case MailKind::reservation_lapsed:
+      return {say("Your reservation has ended: {title}"),
+              line("Your reservation for \"{name}\" was not paid in time, so its tickets are no "
+                   "longer held for you.") +
+                  number_line() + line("If you have paid, please contact the box office.") +
+                  order_link()};
     case MailKind::refund:
       return refund();
     case MailKind::refund_returned:

@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/sales/bank_account.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/language/language.hpp"
 
@@ -38,6 +41,13 @@ struct OrderNow {
   bool is_charged_back = false;  // wholly or in part
   bool is_at_counter = false;
   bool repays_reseller = false;  // it is a resale, whose price is refunded to the reseller's card
+  Money resale_fee = {};
+  std::vector<std::pair<std::string, std::uint64_t>> extras = {};  // with their quantities
+  // Of an order that is paid later.
+  TimeMs pay_by = 0;
+  Money due = {};  // by transfer
+  std::optional<BankAccount> bank = {};
+  bool has_invoice = false;
 };
 
 struct MailDetails {
@@ -64,6 +74,8 @@ struct MailDetails {
   bool is_on_resale = false;      // a ticket that has come back
   std::string refunded = {};      // these two are those of `order`, with their currency
   std::string owed = {};
+  std::string due = {};  // likewise
+  std::string resale_fee = {};
   bool is_confirmed = false;  // the recipient's address
 };
 

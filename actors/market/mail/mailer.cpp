@@ -269,7 +269,8 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
       co_return failed_with(Failure::unavailable);
   }
   if ((request.kind == MailKind::ticket_reinstated || request.kind == MailKind::handover_lost ||
-       request.kind == MailKind::tickets_restated || request.kind == MailKind::resale_restated) &&
+       request.kind == MailKind::tickets_restated || request.kind == MailKind::resale_restated ||
+       asks_to_pay(request.kind)) &&
       facts.overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
   if (request.kind == MailKind::resale_restated) request.amount = facts.order.withheld;
@@ -363,6 +364,9 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     details.refunded = language.amount(facts.order.refunded, options_.currency);
     details.owed = language.amount(facts.order.owed, options_.currency);
   }
+  if (asks_to_pay(request.kind)) details.due = language.amount(facts.order.due, options_.currency);
+  if (facts.order.resale_fee != Money{})
+    details.resale_fee = language.amount(facts.order.resale_fee, options_.currency);
   if (facts.show) {
     details.occasion = facts.show->occasion;
     details.is_taken_down = facts.show->is_taken_down;

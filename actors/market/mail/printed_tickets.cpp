@@ -1,7 +1,9 @@
 #include "actors/market/mail/printed_tickets.hpp"
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/identity/identity_service.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
@@ -16,10 +18,39 @@ std::string seat_text(const Ticket::Seat& seat, const Language& language) {
 
 namespace {
 
+// It does not follow a ticket to another holder.
+std::string name_on(const Pass& pass, const Order::State* order) {
+  const auto position = order ? order->position_of(pass.id) : std::nullopt;
+  if (!position || !order->answers || pass.ticket.sale()->transferred) return {};
+  return order->answers->name_at(*position);
+}
+
+void add_rule_of_entry(PrintedTicket& page, const Ticket::State& ticket, const ShowSummary& show,
+                       const Language& language) {
+  const auto all = entry_times(show, show.occasion.starts_at);
+  const Ticket::EntryTimes* times = ticket.find_own(all);
+  if (!times) return;
+  const auto at = [&](TimeMs time) { return language.time(time, show.occasion.time_zone); };
+  if (times->day)
+    page.note = language.say(
+        "This code admits one person, once a day. Keep it private. It stops working if the ticket "
+        "is transferred, resold or refunded.");
+  else
+    page.facts.push_back({language.say("Entry"),
+                          at(times->allowed.from) + '\n' +
+                              language.say("until {text}", {{"text", at(times->allowed.until)}})});
+}
+
 PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
-                       const Currency& currency, const Language& language) {
+                       const Order::State* order, const Currency& currency,
+                       const Language& language) {
   const Ticket::State& ticket = pass.ticket;
   PrintedTicket page{ticket.listing.title, pass.code, {}};
+  page.note = language.say(
+      "This code admits one person, once. Keep it private. It stops working if the ticket is "
+      "transferred, resold or refunded.");
+  if (std::string name = name_on(pass, order); !name.empty())
+    page.facts.push_back({language.say("Name"), std::move(name)});
   std::string seller = ticket.listing.owner.text;
   if (show) {
     const Occasion& occasion = show->occasion;
@@ -35,6 +66,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
     if (occasion.doors_at)
       page.facts.push_back(
           {language.say("Doors"), language.time_with_zone(*occasion.doors_at, occasion.time_zone)});
+    add_rule_of_entry(page, ticket, *show, language);
     page.facts.push_back({language.say("Venue"), occasion.place()});
     page.facts.push_back({language.say("Seat"), seat_text(ticket.seat, language)});
     if (ticket.seat.category < show->categories.size())
@@ -45,9 +77,6 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   if (!seller.empty()) page.facts.push_back({language.say("Seller"), std::move(seller)});
   page.facts.push_back({language.say("Reference"), pass.reference});
   page.facts.push_back({language.say("Ticket"), pass.id.hex()});
-  page.note = language.say(
-      "This code admits one person, once. Keep it private. It stops working if the ticket is "
-      "transferred, resold or refunded.");
   return page;
 }
 
@@ -66,9 +95,13 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
   std::optional<ShowSummary> show;  // an order's tickets are all for one show
   if (!passes.empty() && passes.front().ticket.listing.show)
     show = co_await show_summary(call, *passes.front().ticket.listing.show);
+  Seen<Order> order;
+  if (show && !show->questions.empty())
+    order = co_await call.market.orders.get(passes.front().order, call.deadline());
   std::vector<PrintedTicket> pages;
   for (const Pass& pass : passes)
-    if (!pass.code.empty()) pages.push_back(page_for(pass, show, currency, language));
+    if (!pass.code.empty())
+      pages.push_back(page_for(pass, show, order.state.get(), currency, language));
   const auto brand = co_await attempt(call.market.identity.brand(call));
   for (PrintedTicket& page : pages) page.brand = brand.value_or(nullptr);
   co_return pages;

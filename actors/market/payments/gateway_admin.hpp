@@ -121,8 +121,9 @@ struct BalanceChange {
   bool is_pending = false;                     // a refund that is not sent yet
   std::optional<GatewayRecord> transfer = {};  // the source as it is now, if it is a transfer
   std::string currency = {};                   // of the balance
-  std::int64_t cost = 0;  // the gateway's fee, in the smallest unit of that currency
-  double rate = 0;        // so many of these units make one of the shop's; 0: it does not say
+  std::int64_t cost = 0;      // the gateway's fee, in the smallest unit of that currency
+  double rate = 0;            // so many of these units make one of the shop's; 0: it does not say
+  std::int64_t paid_out = 0;  // to the shop's bank, in the units of `cost`; negative for a top-up
 };
 
 struct BalancePage {

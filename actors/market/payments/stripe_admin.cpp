@@ -12,6 +12,7 @@
 #include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
+#include "base/invariant.hpp"
 #include "base/log/log.hpp"
 
 namespace usher::stripe {
@@ -156,6 +157,7 @@ class StripeAdmin final : public GatewayAdmin {
     auto units = parse_units(read.body);
     if (!units || !is_transfer(read.body, before))
       return anomaly("the gateway's reply is not the transfer " + before.reference);
+    INVARIANT(step.amount > Money{});
     const Money wanted{std::min(before.amount.minor, before.reversed.minor + step.amount.minor)};
     if (const std::int64_t missing = units->units_for(wanted, before.amount) - units->reversed;
         missing > 0) {

@@ -76,7 +76,11 @@ Parsed<BalanceChange> parse_balance_change(const Json& object, const Currency& c
   change.amount = amount_of_change(change, *moved, source, currency);
   change.rate = rate_of_change(object, currency);
   change.cost = *fee;
-  if (text_at(object, "reporting_category") == "fee" && !change.account) change.cost -= *moved;
+  const auto category = text_at(object, "reporting_category");
+  if (category == "fee" && !change.account) change.cost -= *moved;
+  if (category == "payout" || category == "payout_reversal" || category == "topup" ||
+      category == "topup_reversal")
+    change.paid_out = -*moved;
   return change;
 }
 

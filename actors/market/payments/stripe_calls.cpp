@@ -10,6 +10,7 @@
 #include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
+#include "base/invariant.hpp"
 #include "base/log/log.hpp"
 
 namespace usher::stripe {
@@ -29,6 +30,7 @@ class PaymentCalls {
     const auto title = metadata_value(request_.title);
     const auto methods = is_confirmation_token(payment_.token) ? client_.options().methods
                                                                : std::vector<std::string>{"card"};
+    INVARIANT(request_.amount > Money{});
     Form form{{"amount", amount_text(request_.amount)},
               {"currency", std::string{client_.currency().code}},
               {"allowed_payment_method_types[0]", methods.front()},
@@ -93,6 +95,7 @@ class PaymentCalls {
   }
 
   GatewayReply create_refund() {
+    INVARIANT(request_.amount > Money{} && !payment_.counter());
     Form form{{"charge", payment_.detail},
               {"amount", amount_text(request_.amount)},
               {"metadata[order]", request_.order.hex()},

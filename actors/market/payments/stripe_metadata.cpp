@@ -24,9 +24,9 @@ UserId metadata_user(const Json& object, const char* name) {
   return {id_at(at_path(object, {"metadata"}), name)};
 }
 
-// The positions of all tickets of the largest order take 289 bytes.
+// The positions of all lines of the largest order take 489 bytes.
 void add_lines(Form& form, const char* key, const std::vector<std::uint64_t>& lines) {
-  static_assert(Order::tickets_max <= 150, "the positions must fit into one metadata value");
+  static_assert(Order::lines_max <= 150, "the positions must fit into one metadata value");
   std::string text;
   for (const std::uint64_t line : lines) text += (text.empty() ? "" : ",") + std::to_string(line);
   if (!text.empty()) form.emplace_back(key, text);
@@ -38,7 +38,7 @@ std::optional<std::vector<std::uint64_t>> read_lines(const Json& object, const c
   for (std::string_view rest = text; !rest.empty();) {
     const std::size_t end = std::min(rest.find(','), rest.size());
     const auto line = metadata_number(rest.substr(0, end));
-    if (!line || lines.size() >= Order::tickets_max) return std::nullopt;
+    if (!line || lines.size() >= Order::lines_max) return std::nullopt;
     lines.push_back(static_cast<std::uint64_t>(*line));
     rest.remove_prefix(std::min(end + 1, rest.size()));
   }

@@ -79,7 +79,11 @@ struct PlaceOrder {
     auto placed = co_await attempt(allocate(call, wanted.show, hold, wanted.code));
     // Few shows ask for it, so the account is only read then.
     if (!placed && is(placed.error(), Rejection::account_required) && !is_for_guest) {
-      co_await require_confirmed(call);
+      const auto confirmed = co_await attempt(require_confirmed(call));
+      if (!confirmed)
+        co_return tl::unexpected{is(confirmed.error(), Rejection::account_required)
+                                     ? placed.error()
+                                     : confirmed.error()};
       hold.is_confirmed = true;
       placed = co_await attempt(allocate(call, wanted.show, std::move(hold), wanted.code));
     }

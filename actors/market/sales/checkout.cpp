@@ -5,7 +5,10 @@
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/identity/identity_service.hpp"
+#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
@@ -60,6 +63,20 @@ UserId account_pool(const ShopRules& rules, const CallerStanding& standing) {
   return standing.is_unproved() && !rules.can_prove ? UserId{} : standing.pool;
 }
 
+// Adds what the shop and the seller decide about the answers and about paying later.
+Task<> complete_additions(Invocation call, OrderRequest& wanted) {
+  wanted.additions.answers.kept_ms = call.market.rules.answers_kept_ms;
+  auto& later = wanted.additions.pay_later;
+  if (!later) co_return {};
+  const auto show = co_await show_summary(call, wanted.show_id());
+  const auto invoicer = co_await attempt(call.market.invoices.get(show.seller, call.deadline()));
+  if (!invoicer && !is(invoicer.error(), Rejection::not_found))
+    co_return tl::unexpected{invoicer.error()};
+  if (invoicer) later->bank = invoicer->state->bank.as_optional();
+  later->mode = call.market.ledger.gateway().mode();
+  co_return {};
+}
+
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   const ShowId show = checkout.wanted.show_id();
   const bool queues =
@@ -69,6 +86,8 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
                             std::move(checkout.wanted.items), checkout.hold_ms},
                            checkout.once.key,
                            std::move(checkout.code)};
+  if (!checkout.wanted.additions.empty())
+    request.hold.additions = std::move(checkout.wanted.additions);
   request.hold.guest = std::move(checkout.guest);
   request.hold.terms = checkout.terms;
   if (const CallerStanding& standing = checkout.standing;
@@ -91,6 +110,7 @@ bool may_be_a_seat(const Refusal& refusal) {
 }
 
 Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
+  if (!checkout.wanted.additions.empty()) co_await complete_additions(call, checkout.wanted);
   if (checkout.guest || !checkout.wanted.names_one_ticket())
     co_return co_await order_from_show(call, std::move(checkout));
   const TicketId ticket = *checkout.wanted.items.front().ticket;
@@ -188,6 +208,7 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter) {
   const ShowId show = checkout.wanted.show_id();
   co_await show_summary_for(call, Action::sell_at_counter, show);
+  co_await complete_additions(call, checkout.wanted);
   ShowOrderRequest request{show,
                            {call.market.ids.new_order_id(show.slot()),
                             {},
@@ -195,6 +216,8 @@ Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter 
                             checkout.hold_ms},
                            checkout.once.key,
                            std::move(checkout.code)};
+  if (!checkout.wanted.additions.empty())
+    request.hold.additions = std::move(checkout.wanted.additions);
   counter.sale.member = call.caller.user.value_or(UserId{});
   request.hold.counter = std::move(counter);
   co_return co_await as_placed_order(order_at_leader(call, std::move(request)));

@@ -32,6 +32,7 @@ struct OrderRequest {
   std::optional<ShowId> show;     // if absent, every item names its ticket
   std::vector<WantedItem> items;  // 1 to Order::tickets_max tickets
   std::string code = {};          // as typed; then `show` is set
+  OrderAdditions additions = {};  // likewise, unless it is empty
 
   // Such a ticket may also be standalone or on resale.
   [[nodiscard]] bool names_one_ticket() const {
@@ -68,7 +69,7 @@ struct PlacedOrder {
 // That and the buyer's HoldLimits do not apply if the request repeats a placed order.
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
 // For a member who may sell at the counter. The buyer is a guest. `once` and `code` are used as in
-// place_order.
+// place_order. With OrderAdditions::pay_later, it is a reservation.
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter);
 
 struct WantedPlace {

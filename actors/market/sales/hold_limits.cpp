@@ -89,7 +89,7 @@ struct PaidOrder {
         [](const OrderRow& row) {
           const Order::State& order = row.state;
           return order.status == Order::Status::complete && order.total() > Money{} &&
-                 order.returns.size() < order.places();
+                 order.returned_tickets() < order.places();
         });
   }
 };

@@ -9,10 +9,10 @@ namespace usher {
 static constexpr Order::Status last_of(Order::Status) { return Order::Status::cancelled; }
 static constexpr Order::Reason last_of(Order::Reason) { return Order::Reason::by_operator; }
 static constexpr Order::PaymentStatus last_of(Order::PaymentStatus) {
-  return Order::PaymentStatus::written_off;
+  return Order::PaymentStatus::unapplied;
 }
 static constexpr Order::Verdict last_of(Order::Verdict) { return Order::Verdict::refunded; }
-static constexpr ReminderName last_of(ReminderName) { return ReminderName::check_holders; }
+static constexpr ReminderName last_of(ReminderName) { return ReminderName::await_funds; }
 static constexpr Order::Instruction last_of(Order::Instruction) {
   return Order::Instruction::accept;
 }

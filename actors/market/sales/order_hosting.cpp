@@ -119,8 +119,13 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
           earlier->status == Order::PaymentStatus::refunded &&
           other_refunds_of(after, payment) <= other_refunds_of(before, *earlier))
         continue;
+      // An instalment that has become a part of the sale did not go back.
+      if (payment.status == Order::PaymentStatus::unapplied &&
+          after.find_payment(PaymentId{refund.id.bytes()}))
+        continue;
       MailRequest request{MailKind::refund, after.buyer, id.hex(), after.ticket.title,
                           refund.amount};
+      if (payment.counter() && after.pay_later()) request.is_counter_money = true;
       if (refund.origin == Refund::Origin::manual && payment.books) request.by_operator = true;
       mail.add(std::move(request));
     }
@@ -154,7 +159,8 @@ void tell_of_verdict(MailBatch& mail, const OrderId& id, const Order::State& bef
 bool keeps_a_ticket(const Order::State& order) {
   const auto items = order.items();
   return std::any_of(items.begin(), items.end(), [&](const LineItem& item) {
-    return !order.find_return(item.ticket) && !order.find_resale(item.ticket);
+    return !order.is_extra(item.ticket) && !order.find_return(item.ticket) &&
+           !order.find_resale(item.ticket);
   });
 }
 
@@ -168,8 +174,29 @@ bool has_cash_to_collect(const Order::State& order) {
 }
 
 MailRequest cancellation_notice(const Order::State& order) {
-  return {MailKind::show_cancelled, order.buyer, order.show.value().id.hex(), order.ticket.title,
-          disputed_of(order)};
+  MailRequest notice{MailKind::show_cancelled, order.buyer, order.show.value().id.hex(),
+                     order.ticket.title, disputed_of(order)};
+  if (order.pay_later() && std::ranges::any_of(order.payments, &Order::Payment::counter))
+    notice.is_counter_money = true;
+  return notice;
+}
+
+// A guest's address is set after the order is placed, and may be corrected.
+void tell_of_reservation(MailBatch& mail, const OrderId& id, const Order::State* before,
+                         const std::vector<Order::Event>& events, const Order::State& order) {
+  const auto add = [&](MailKind kind) {
+    mail.add({kind, order.buyer, id.hex(), order.ticket.title, order.total(), order.places()});
+  };
+  const bool is_reachable = !order_of_guest(order.buyer) || !guests_address(order).empty();
+  if (!is_reachable || order.is_free()) return;
+  if (!order.has_ended() && (!before || guests_address(*before) != guests_address(order)))
+    add(MailKind::reservation);
+  for (const Order::Event& event : events) {
+    if (std::holds_alternative<Order::BuyerReminded>(event)) add(MailKind::payment_reminder);
+    if (const auto* ended = std::get_if<Order::Cancelled>(&event);
+        ended && ended->reason == Order::Reason::expired)
+      add(MailKind::reservation_lapsed);
+  }
 }
 
 // Whoever has no ticket left and paid by card learns of it from the refund.
@@ -283,8 +310,12 @@ std::optional<ReminderKey> Hosted<Order>::clears_reminder(const Order::Event& ev
 void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                            const Order::State* before, const std::vector<Order::Event>& events,
                            const Order::State& order, Derived& out) {
-  if (order.counter() && guests_address(order).empty()) return;
+  // A reservation that is paid by card may be disputed, of which its seller is told.
+  if ((order.counter() || (order.is_from_box_office() && !order.captured_payment())) &&
+      order_of_guest(order.buyer) && guests_address(order).empty())
+    return;
   MailBatch mail{context, out, id};
+  if (order.pay_later()) tell_of_reservation(mail, id, before, events, order);
   const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
   bool is_undone = false;  // the order is about to learn that its tickets are void

@@ -84,13 +84,14 @@ bool Hosted<Ticket>::is_repeatable(const Ticket::Command& command) {
 }
 
 void Hosted<Ticket>::perform(const Outbox& outbox, const TicketId& id, const Ticket::Resold& sold) {
-  outbox.tell<Order>(sold.from,
-                     Order::NoteResale{id, sold.to, sold.price, sold.by_payout, sold.at});
+  outbox.tell<Order>(
+      sold.from, Order::NoteResale{id, sold.to, sold.price, sold.by_payout, sold.at, {}, sold.fee});
 }
 
 void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
                             const Ticket::State* before, const std::vector<Ticket::Event>& events,
                             const Ticket::State& after, Derived& out) {
+  if (after.is_extra()) return;
   const Ticket::Hold* latest = after.sale() || !before ? after.sale() : before->sale();
   MailBatch mail{context, out, latest ? std::optional{latest->order} : std::nullopt};
   const Ticket::Listing& listing = after.listing;

@@ -85,6 +85,8 @@ std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
   for (SeatPlan::Seat& seat : plan->seats) seat.category = numbers[seat.category];
   plan->categories.clear();
   for (const Show::Category& category : show.categories) plan->categories.push_back(category.name);
+  for (auto last = show.categories.rbegin(); last != show.categories.rend() && last->extra; ++last)
+    plan->categories.pop_back();
   return plan;
 }
 

@@ -15,6 +15,9 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
   std::optional<ShowSummary::Returns> returns;
   if (const auto until = show.returns_close_at())
     returns = {*until, details.returns.value().fee, show.is_listed() && now < *until};
+  std::map<std::uint64_t, EntryRule> entry_rules;
+  for (std::size_t i = 0; i < show.categories.size(); ++i)
+    if (const auto& rule = show.categories[i].entry) entry_rules.emplace(i, *rule);
   return {.id = id,
           .seller = show.seller,
           .occasion = details.occasion(),
@@ -35,13 +38,22 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .resale_cap_percent = details.resale_cap_percent,
           .messages = show.messages.value_or(std::vector<ShowMessage>{}),
           .needs_account = details.needs_account.has_value(),
-          .returns = returns};
+          .returns = returns,
+          .questions = details.questions.value_or(std::vector<Question>{}),
+          .entry_rules = std::move(entry_rules),
+          .resale_fee = details.resale_fee.as_optional(),
+          .production = show.origin ? std::optional{show.origin->production} : std::nullopt};
 }
 
 }  // namespace
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id) {
   const auto show = co_await call.market.shows.get(id, call.deadline());
+  co_return summarize(id, *show.state, call.market.now());
+}
+
+Task<ShowSummary> cached_show_summary(Invocation call, ShowId id) {
+  const auto show = co_await call.market.shows.get_cached(id);
   co_return summarize(id, *show.state, call.market.now());
 }
 

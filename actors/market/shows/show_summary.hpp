@@ -10,6 +10,8 @@
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/questions.hpp"
+#include "actors/market/domain/shows/entry_rule.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/market.hpp"
 
@@ -41,9 +43,15 @@ struct ShowSummary {
   std::vector<ShowMessage> messages = {};
   bool needs_account = false;
   std::optional<Returns> returns = {};
+  std::vector<Question> questions = {};
+  std::map<std::uint64_t, EntryRule> entry_rules = {};  // by category
+  std::optional<Money> resale_fee = {};
+  std::optional<ProductionId> production = {};
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);
+// Possibly 250 ms old.
+Task<ShowSummary> cached_show_summary(Invocation call, ShowId id);
 // Rejected as authorise() does unless the caller may do this to the show.
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id);
 // For display beside orders and tickets, and possibly 250 ms old. It never fails: what cannot be

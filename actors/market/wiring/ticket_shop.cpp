@@ -16,7 +16,7 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
         ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
         ReminderName::follow_up, ReminderName::clear, ReminderName::release, ReminderName::closing,
         ReminderName::check_holders, ReminderName::invitation, ReminderName::update_dates,
-        ReminderName::check_uses}) {
+        ReminderName::check_uses, ReminderName::pay_later, ReminderName::erase_answers}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
@@ -26,6 +26,9 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
   }
   rules.push_back({ReminderName::pay_reseller, true, options.reminder_retry_ms_min,
                    options.reminder_retry_ms_max, false});
+  constexpr DurationMs funds_retry_ms_max = 3'600'000;
+  rules.push_back({ReminderName::await_funds, true, options.settle_retry_ms_min, funds_retry_ms_max,
+                   false, /*is_routine=*/true});
   for (ReminderRule& rule : rules)
     if (rule.name == ReminderName::expire) rule.delay_ms_max = options.hold_ms_max;
   return rules;

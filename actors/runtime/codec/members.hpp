@@ -69,6 +69,9 @@ USHER_MEMBER_BINDER(21, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s,
 USHER_MEMBER_BINDER(22, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v);
 USHER_MEMBER_BINDER(23, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w);
 USHER_MEMBER_BINDER(24, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x);
+USHER_MEMBER_BINDER(25, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y);
+USHER_MEMBER_BINDER(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y,
+                    z);
 #undef USHER_MEMBER_BINDER
 
 template <class... Members>

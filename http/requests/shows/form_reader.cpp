@@ -1,12 +1,24 @@
 #include "http/requests/shows/form_reader.hpp"
 
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/domain/pricing.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/shows/cells.hpp"
 
 namespace usher::http {
 
+FormReader FormReader::part(const JsonValue& object, std::string name) {
+  FormReader reader{object, code_};
+  reader.whole_form_ = this;
+  reader.name_ = std::move(name);
+  return reader;
+}
+
 void FormReader::complain(const Field& field, const Phrase& cause) {
+  if (whole_form_) return whole_form_->complain({name_ + '.' + field.name, field.label}, cause);
   complaints_.push_back(complaint_of(code_, phrase("{0} {1}", field.label, cause), field.name));
 }
 
@@ -67,6 +79,28 @@ void FormReader::read_amount(const Field& field, ValidationLimits limits, Money&
   const auto amount = read_show_price(is_blank(*node) ? "0" : node->text, limits);
   if (!amount) return complain(field, amount.error());
   value = *amount;
+}
+
+std::vector<JsonValue> FormReader::objects(const Field& field, std::size_t count_max) {
+  const auto list = body_.find(field.name);
+  if (!list || list->is_null()) return {};
+  auto nodes = list->children();
+  if (list->is_array() && nodes.size() <= count_max &&
+      std::ranges::all_of(nodes, &JsonValue::is_object))
+    return nodes;
+  complain(field, phrase("must be a list of at most {0} objects", count_max));
+  return {};
+}
+
+std::optional<std::uint64_t> FormReader::tax_rate(const JsonValue& node, const Field& field) {
+  if (is_blank(node)) return std::nullopt;
+  std::string text{trimmed(node.text, " %")};
+  std::ranges::replace(text, ',', '.');
+  const auto rate =
+      static_cast<std::uint64_t>(parse_money(text, Currency{{}, 3}).value_or(Money{-1}).minor);
+  if (rate <= whole_tax_rate) return rate;
+  complain(field, phrase("must be a percentage from 0 to 100 with at most 3 decimals, such as 7"));
+  return std::nullopt;
 }
 
 std::optional<std::uint64_t> FormReader::whole(const JsonValue& node, const Field& field,

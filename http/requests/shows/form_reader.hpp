@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "http/front/json_value.hpp"
 #include "http/requests/validation.hpp"
@@ -25,6 +26,10 @@ class FormReader {
   // The body's document must outlive the reader.
   FormReader(const JsonValue& body, ErrorCode code) : body_(body), code_(code) {}
 
+  // For an object within the body, such as "questions[0]". Its complaints go to this reader.
+  [[nodiscard]] FormReader part(const JsonValue& object, std::string name);
+  [[nodiscard]] const JsonValue& body() const { return body_; }
+
   void complain(const Field& field, const Phrase& cause);
   [[nodiscard]] static bool is_blank(const JsonValue& node);
 
@@ -35,6 +40,10 @@ class FormReader {
   void read_flag(const Field& field, const std::optional<JsonValue>& node, bool& value);
   // Zero if it is blank. Unlike a price, it may be less than the gateway can charge.
   void read_amount(const Field& field, ValidationLimits limits, Money& value);
+  // Empty if it is absent or wrong.
+  [[nodiscard]] std::vector<JsonValue> objects(const Field& field, std::size_t count_max);
+  // In the units of SalesTax::rate. nullopt if it is blank.
+  std::optional<std::uint64_t> tax_rate(const JsonValue& node, const Field& field);
   // nullopt if it is blank.
   std::optional<std::uint64_t> whole(const JsonValue& node, const Field& field, std::uint64_t min,
                                      std::uint64_t max);
@@ -63,6 +72,8 @@ class FormReader {
 
   const ErrorCode code_;
   Complaints complaints_;
+  FormReader* whole_form_ = nullptr;  // of a part
+  std::string name_;                  // likewise
 };
 
 }  // namespace usher::http

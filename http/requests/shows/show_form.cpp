@@ -9,6 +9,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/shows/cells.hpp"
 #include "http/requests/shows/form_reader.hpp"
+#include "http/requests/shows/offer_form.hpp"
 
 namespace usher::http {
 namespace {
@@ -35,13 +36,22 @@ class ShowFormReader : FormReader {
     read_tax(show);
     read_fee(show);
     if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(limits_);
-    if (const auto list = body_.find("categories"))
-      form.categories = categories(*list, form.categories);
+    read_questions(*this, show);
+    read_payment_rules(*this, limits_, show);
+    zone_ = show.time_zone;
+    if (body_.contains("categories") || body_.contains("extras")) read_offer(form.categories);
     form.renames = std::move(renames_);
     return finish(std::move(form));
   }
 
  private:
+  void read_offer(std::vector<Show::Category>& offer) {
+    const auto extras = read_extras(*this, zone_, limits_, offer, renames_);
+    std::erase_if(offer, [](const Show::Category& each) { return each.extra.has_value(); });
+    if (const auto list = body_.find("categories")) offer = categories(*list, offer);
+    offer.insert(offer.end(), extras.begin(), extras.end());
+  }
+
   void read_address(Show::Details& show) {
     std::string address = show.address.value_or("");
     read_line({"address", phrase("Address")}, ShowForm::name_length_max, address, false);
@@ -72,16 +82,8 @@ class ShowFormReader : FormReader {
     read_flag({"taxIncluded", phrase("TaxIncluded")}, body_.find("taxIncluded"), is_included);
     if (const auto node = body_.find("taxRate")) {
       show.tax.reset();
-      if (is_blank(*node)) return;
-      std::string text{trimmed(node->text, " %")};
-      std::ranges::replace(text, ',', '.');
-      const auto rate =
-          static_cast<std::uint64_t>(parse_money(text, Currency{{}, 3}).value_or(Money{-1}).minor);
-      if (rate > whole_tax_rate)
-        return complain(
-            {"taxRate", phrase("The tax rate")},
-            phrase("must be a percentage from 0 to 100 with at most 3 decimals, such as 7"));
-      show.tax = SalesTax{rate};
+      if (const auto rate = tax_rate(*node, {"taxRate", phrase("The tax rate")}))
+        show.tax = SalesTax{*rate};
     }
     if (show.tax) show.tax->is_added = !is_included;
   }
@@ -228,9 +230,16 @@ class ShowFormReader : FormReader {
     const auto old = Show::CategoryIndex{before}.find(old_name);
     bool is_hidden = old && before[*old].is_hidden;
     read_flag(field("hidden"), node.find("hidden"), is_hidden);
-    return {name.value_or(""), price.value_or(Money{}),
-            capacity ? whole(*capacity, field("capacity"), 0, Show::places_max) : std::nullopt,
-            shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
+    Show::Category read{
+        name.value_or(""), price.value_or(Money{}),
+        capacity ? whole(*capacity, field("capacity"), 0, Show::places_max) : std::nullopt,
+        shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
+    if (old) read.window = before[*old].window;
+    if (old) read.entry = before[*old].entry;
+    FormReader rules = part(node, "categories[" + std::to_string(index) + ']');
+    read_sale_window(rules, zone_, read);
+    read_entry_rule(rules, read);
+    return read;
   }
 
   std::vector<Show::Category> categories(const JsonValue& list,
@@ -248,6 +257,7 @@ class ShowFormReader : FormReader {
   const ValidationLimits& limits_;
   const FormOf kind_;
   std::vector<Show::Rename> renames_;
+  std::string zone_;
 };
 
 Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,

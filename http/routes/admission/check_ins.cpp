@@ -2,9 +2,11 @@
 #include <charconv>
 #include <utility>
 
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/order_search.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -23,6 +25,7 @@
 #include "http/routes/sellers.hpp"
 #include "http/routes/standing.hpp"
 #include "http/views/admission_view.hpp"
+#include "http/views/order_additions_view.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -55,6 +58,13 @@ struct Attempt {
   Ticket::Staff staff;
   Ticket::Scan scan;
   bool has_scan_id = false;  // from the client
+  bool is_late = false;
+  bool wants_details = false;
+  std::optional<ShowSummary> show = {};  // the ticket's
+
+  [[nodiscard]] std::vector<Ticket::EntryTimes> times() const {
+    return show ? entry_times(*show, scan.at) : std::vector<Ticket::EntryTimes>{};
+  }
 };
 
 tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonValue& body) {
@@ -96,11 +106,22 @@ tl::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& bo
   return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
 }
 
+RouteTask<std::optional<ShowSummary>> show_if_any(Context& context, ShowId id) {
+  if (!all_nodes_read_release_0_5()) co_return std::nullopt;
+  auto show = co_await attempt(cached_show_summary(context.call_by({}), id));
+  if (show) co_return std::optional{*std::move(show)};
+  if (is(show.error(), Rejection::not_found)) co_return std::nullopt;
+  co_return tl::unexpected{problem(show.error())};
+}
+
 RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
   const auto body = co_await json_body(context, request);
   const auto link = co_await link_of(context, request);
   auto attempt = co_await attempt_in(context, body, link);
   attempt.has_scan_id = !body.as_text("scanId").value_or("").empty();
+  attempt.is_late = body.as_text("late") == "true";
+  attempt.wants_details = body.as_text("details") == "true";
+  attempt.show = co_await show_if_any(context, show_of(attempt.ticket));
   co_return attempt;
 }
 
@@ -118,9 +139,33 @@ RouteTask<> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
   co_return {};
 }
 
+// The buyer's name and answers are not about somebody who was given the ticket.
+void write_details(JsonWriter& json, const Attempt& asked, const Ticket::State& ticket,
+                   const HolderDetails& details, const TicketKeys::State& keys) {
+  const Order::State& order = *details.order.state;
+  if (const auto position = order.position_of(asked.ticket);
+      position && !ticket.sale()->transferred) {
+    const std::string own = order.answers ? order.answers->name_at(*position) : "";
+    json.field("name", own.empty() ? order.contact.value_or(Contact{}).name : own);
+    write_door_notes(json, order, position);
+  }
+  const auto times = asked.times();
+  json.key("others").array(details.others, [&](JsonWriter& out, const TicketRow& row) {
+    write_door_ticket(out.begin_object(), row.id, row.state, keys, {}, times);
+    out.end_object();
+  });
+}
+
 // A scan that comes after another one does not admit.
-Reply verdict(Context& context, const Request& request, TicketId id, const Ticket::State& ticket,
-              bool admits) {
+Reply verdict(Context& context, const Request& request, const Attempt& asked,
+              const Ticket::State& ticket, bool admits) {
+  const auto times = asked.times();
+  const Ticket::EntryTimes* rule = ticket.find_own(times);
+  // The ticket has admitted, so the door gets its verdict even if this read fails.
+  Answered<HolderDetails> details = rejected_as(Rejection::not_found);
+  if (asked.wants_details && ticket.listing.show && ticket.sale() &&
+      ticket.is_checked_by(asked.staff))
+    details = co_await attempt(holder_details(context.call_by({}), asked.ticket, ticket));
   const auto keys = co_await attempt(ticket_keys(context));
   if (!keys) co_return problem(failed_with(Failure::unknown).value());
   std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
@@ -131,11 +176,13 @@ Reply verdict(Context& context, const Request& request, TicketId id, const Ticke
       json.key("errors").begin_array().begin_object();
       const auto used =
           complaint_of(code::already_admitted,
-                       phrase("Already admitted at {0}", iso_time(ticket.admission.value().at)));
+                       phrase("Already admitted at {0}",
+                              iso_time(ticket.admission_on(rule ? rule->day : std::nullopt)->at)));
       json.field("message", error_text(request, used));
       json.field("code", used.code.text).end_object().end_array();
     }
-    write_door_ticket(json, id, ticket, *keys->state, shows);
+    write_door_ticket(json, asked.ticket, ticket, *keys->state, shows, times);
+    if (details) write_details(json, asked, ticket, *details, *keys->state);
     json.end_object();
   });
   co_return json_response(admits ? 201 : 409, std::move(body));
@@ -147,8 +194,36 @@ Response refused_at_door(const Refusal& refusal) {
   return problem(refusal);
 }
 
+// A link for one show must not reach the tickets of others by their IDs alone.
+RouteTask<bool> is_of_another_slot(Context& context, const Attempt& asked) {
+  if (!asked.show || !asked.staff.show || asked.staff.show == asked.show->id || !asked.code_id)
+    co_return false;
+  const auto door = co_await show_if_any(context, *asked.staff.show);
+  if (!door) co_return false;
+  co_return are_neighbouring_slots(*door, *asked.show);
+}
+
+// The field of a refusal that staff can override names the flag that does so.
+Response overridable(int status, ErrorCode code, const Phrase& message) {
+  Response response = field_error(code, message, "late");
+  response.status = status;
+  return response;
+}
+
+Reply outside_its_time(Context& context, const Attempt& asked) {
+  const auto ticket = co_await context.market.tickets.get(asked.ticket, context.deadline());
+  const auto times = asked.times();
+  const Ticket::Period allowed = ticket.state->find_own(times)->allowed;
+  const std::string& zone = asked.show.value().occasion.time_zone;
+  co_return overridable(
+      409, code::outside_entry_time,
+      asked.scan.at < allowed.from
+          ? phrase("Too early: the ticket admits from {0}", time_phrase(allowed.from, zone))
+          : phrase("Too late: the ticket admitted until {0}", time_phrase(allowed.until, zone)));
+}
+
 // The seller's staff learn which show the ticket is for, so that they can tell its holder.
-Reply at_wrong_door(Context& context, TicketId id, UserId seller) {
+Reply at_wrong_door(Context& context, TicketId id, UserId seller, bool is_overridable) {
   const auto show =
       co_await attempt(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
   if (!show) co_return problem(rejected_as(Rejection::wrong_door).value());
@@ -156,13 +231,14 @@ Reply at_wrong_door(Context& context, TicketId id, UserId seller) {
   const Phrase message = phrase("The ticket is for another show: {0}, {1}{2}", right.title,
                                 time_phrase(right.starts_at, right.time_zone),
                                 right.venue.empty() ? "" : ", " + right.venue);
-  co_return error_response(403, code::wrong_door, message);
+  co_return is_overridable ? overridable(403, code::wrong_door, message)
+                           : error_response(403, code::wrong_door, message);
 }
 
 Reply replay_check_in(Context& context, const Request& request, const Attempt& asked) {
   const auto found = co_await attempt(context.market.tickets.get(asked.ticket, context.deadline()));
   if (!found) co_return refused_at_door(found.error());
-  co_return co_await verdict(context, request, asked.ticket, *found->state, /*admits=*/true);
+  co_return co_await verdict(context, request, asked, *found->state, /*admits=*/true);
 }
 
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
@@ -171,6 +247,8 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
     const auto claimed = co_await attempt_of(context, request);
     asked.scan.id = ScanId{claimed.id};
   }
+  const bool is_other_slot = co_await is_of_another_slot(context, asked);
+  if (is_other_slot && asked.is_late) asked.staff.show = asked.show.value().id;
   if (asked.scanned) {
     auto keys = co_await ticket_keys(context);
     if (!keys.state->find(asked.scanned->key))  // it may be newer than the cache
@@ -183,13 +261,17 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
     asked.code_id = found->state->valid_code().value_or(CodeId{});
   }
   Ticket::CheckIn command{asked.staff, *asked.code_id, asked.scan};
+  if (auto times = asked.times(); !times.empty()) command.times = std::move(times);
+  if (command.times && asked.is_late) command.is_late = true;
   const auto ticket = co_await attempt(amend_ticket(context, asked.ticket, std::move(command)));
   if (!ticket && is(ticket.error(), Rejection::wrong_door))
-    co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller);
+    co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller, is_other_slot);
+  if (!ticket && is(ticket.error(), Rejection::outside_entry_time))
+    co_return co_await outside_its_time(context, asked);
   if (!ticket) co_return refused_at_door(ticket.error());
   note_staff(context, request);
-  co_return co_await verdict(context, request, asked.ticket, *ticket->state,
-                             ticket->state->admission.value().id == asked.scan.id);
+  co_return co_await verdict(context, request, asked, *ticket->state,
+                             ticket->state->was_admitted_by(asked.scan.id));
 }
 
 // DELETE /api/check-ins/:id?scanId  ->  204 | 400 | 401 | 403 | 404 | 503
@@ -214,8 +296,16 @@ Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketR
   const auto keys = co_await ticket_keys(context);
   Occasions shows;
   if (names_shows) shows = co_await occasions_for(context, rows);
+  std::map<std::optional<ShowId>, std::vector<Ticket::EntryTimes>> times;
+  for (const TicketRow& row : rows) {
+    const std::optional<ShowId> id = row.state.listing.show;
+    if (!times.try_emplace(id).second || !id) continue;
+    const auto show = co_await show_if_any(context, *id);
+    if (show) times[id] = entry_times(*show, context.market.now());
+  }
   const auto write_row = [&](JsonWriter& json, const TicketRow& row) {
-    write_door_ticket(json.begin_object(), row.id, row.state, *keys.state, shows);
+    write_door_ticket(json.begin_object(), row.id, row.state, *keys.state, shows,
+                      times.at(row.state.listing.show));
     json.end_object();
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
@@ -239,7 +329,9 @@ Reply list_names(Context& context, const Request& request, const StaffLink& link
   const auto write = [](JsonWriter& json, const OrderRow& row) {
     json.begin_object().field("orderId", row.id.hex());
     json.field("orderNumber", OrderNumber::of(row.id).text());
-    json.field("name", row.state.contact.value_or(Contact{}).name).end_object();
+    json.field("name", row.state.contact.value_or(Contact{}).name);
+    write_door_notes(json, row.state, std::nullopt);
+    json.end_object();
   };
   co_return paging.response(request, page, write);
 }

@@ -22,7 +22,8 @@ Answered<UserId> user_of(const Invocation& call) {
 // The box office prints what it has sold, because a guest cannot sign in.
 Task<UserId> holder_for(Invocation call, OrderId id) {
   const auto order = co_await call.market.orders.get(id, call.deadline());
-  if (!order.state->counter()) co_return user_of(call);
+  const bool was_sold_by_staff = order.state->counter() || order.state->is_from_box_office();
+  if (!was_sold_by_staff || call.caller.user == order.state->buyer) co_return user_of(call);
   co_await authorise(call, Action::sell_at_counter, order.state->show.value().seller);
   co_return order.state->buyer;
 }

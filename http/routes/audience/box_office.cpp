@@ -11,6 +11,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/office_forms.hpp"
+#include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/codes/typed_code.hpp"
@@ -19,6 +20,7 @@
 #include "http/routes/invoices/period.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/paging.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sellers.hpp"
@@ -47,6 +49,8 @@ RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact
 Reply post_sale(Context& context, const Request& request, const JsonValue& body,
                 const Principal& caller) {
   auto wanted = co_await read_order_request(body);
+  wanted = co_await with_additions(std::move(wanted), body, context.options.validation,
+                                   /*is_at_counter=*/true);
   auto counter = co_await read_counter_sale(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
@@ -57,6 +61,11 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
 
   Parts asked = order_fingerprint(context, wanted, counter.contact);
   asked.emplace_back(name_of(counter.sale.tender));
+  if (wanted.additions.pay_later) {
+    asked.emplace_back(body.text_of("payBy"));
+    wanted.additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
+    wanted.additions.language = language_of(request).tag();
+  }
   const auto once = once_of(key, request, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms,
@@ -87,7 +96,8 @@ Reply change_contact(Context& context, const Request& request, const JsonValue& 
                      const SaleAccess& sale) {
   const JsonValue json = request.method == "PUT" ? body : JsonValue{};
   const auto contact = co_await read_contact(json);
-  if (sale.order.state->counter()) co_await refuse_address(context, sale.seller, contact);
+  if (sale.order.state->is_from_box_office())
+    co_await refuse_address(context, sale.seller, contact);
   if (contact == Contact{})
     co_await audit_operator(context, request, AuditAction::erase_contact, sale.id.hex());
   const auto order = co_await set_contact(context.call_by(sale.caller), sale.id, contact);
@@ -114,11 +124,11 @@ Reply get_report(Context& context, const Request&, const ReportPeriod& period) {
                          }));
 }
 
-// GET /api/box-office/owed?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
-Reply list_owed(Context& context, const Request& request, const UserId& seller,
-                const Paging& paging) {
-  const auto page = co_await page_from(
-      context.market.ledger.orders_in(MoneyList::at_counter, seller, paging.wanted));
+// GET /api/box-office/{owed,reservations}?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
+Reply list_orders(MoneyList list, Context& context, const Request& request, const UserId& seller,
+                  const Paging& paging) {
+  const auto page =
+      co_await page_from(context.market.ledger.orders_in(list, seller, paging.wanted));
   const Occasions shows = co_await occasions_for(context, page.rows);
   const auto write = [&](JsonWriter& json, const OrderRow& row) {
     write_sale(json, row.id, row.state, as_seller, context.options.currency(), shows);
@@ -138,7 +148,11 @@ void add_box_office_routes(Routes& routes) {
       .on("GET", "/api/box-office/report",
           {get_report, allowed_to(Action::sell_at_counter, period_for)})
       .on("GET", "/api/box-office/owed",
-          {list_owed, allowed_to(Action::sell_at_counter, seller_for), Paged{}})
+          {std::bind_front(list_orders, MoneyList::at_counter),
+           allowed_to(Action::sell_at_counter, seller_for), Paged{}})
+      .on("GET", "/api/box-office/reservations",
+          {std::bind_front(list_orders, MoneyList::reserved),
+           allowed_to(Action::sell_at_counter, seller_for), Paged{}})
       .on("POST", "/api/orders/:id/move", {post_move, form_body, user_or_key, path_id<OrderId>},
           as_it_is)
       .on("PUT", "/api/orders/:id/contact", {change_contact, form_body, access_sale}, as_it_is)

@@ -11,6 +11,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/office_forms.hpp"
+#include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/inputs.hpp"
@@ -67,6 +68,7 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
                        const Session& session) {
   if (!is_visitor(session.user)) co_return not_authorized();
   auto wanted = co_await read_order_request(body);
+  wanted = co_await with_additions(std::move(wanted), body, context.options.validation);
   const auto contact = co_await read_guest(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   // Each order can name another address, and so is limited like a sign-up.

@@ -4,7 +4,9 @@
 
 #include "actors/market/invoices/printed_document.hpp"
 #include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
+#include "http/requests/order_additions.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/invoices/period.hpp"
@@ -13,6 +15,7 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/views/invoices/invoice_view.hpp"
+#include "http/views/order_additions_view.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -42,6 +45,30 @@ Reply put_details(Context& context, const Request&, const JsonValue& body, const
   co_return private_json(200, invoice_details_json(saved.state->details));
 }
 
+// GET /api/seller/bank-account  ->  200 | 401 | 403 | 503
+Reply get_bank(Context& context, const Request&, const UserId& seller) {
+  const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
+  if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
+  const BankAccount bank = known ? known->state->bank.value_or(BankAccount{}) : BankAccount{};
+  co_return private_json(200, json_of([&](JsonWriter& json) { write_bank_account(json, bank); }));
+}
+
+// PUT /api/seller/bank-account {holder, iban, bic?}, and DELETE to remove it
+//   ->  200 | 400 | 401 | 403 | 503
+Reply change_bank(Context& context, const Request& request, const JsonValue& body,
+                  const UserId& seller) {
+  Invoicer::SetBank set;
+  if (request.method == "PUT") set.bank = co_await read_bank_account(body);
+  const Invoicer::Command command = set;
+  const auto saved =
+      co_await attempt(context.market.invoices.ask(seller, command, context.ask_options()));
+  if (!saved && !is(saved.error(), Rejection::not_found)) co_return problem(saved.error());
+  if (!saved && set.bank)
+    co_return error_response(400, code::invalid_bank_account,
+                             phrase("Save your invoice details first"));
+  co_return co_await get_bank(context, request, seller);
+}
+
 // GET /api/seller/invoices?from&to&timeZone&limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_documents(Context& context, const Request& request, const ReportPeriod& period) {
   PageLimits limits = context.options.pages;
@@ -49,7 +76,7 @@ Reply list_documents(Context& context, const Request& request, const ReportPerio
   const auto scope = scope_of(context.history(), request, list_path, period.times.seller.text);
   const auto wanted = co_await read_page(request, limits, scope);
   const auto page = co_await page_from(context.market.invoices.documents_in(period.times, wanted));
-  const auto write = [&](JsonWriter& json, const DocumentSummary& document) {
+  const auto write = [&](JsonWriter& json, const RatedDocument& document) {
     write_document(json, document, context.options.currency());
   };
   auto response =
@@ -65,14 +92,14 @@ Reply list_documents(Context& context, const Request& request, const ReportPerio
   co_return response;
 }
 
-using DocumentVisit = std::function<void(const DocumentSummary&)>;
+using DocumentVisit = std::function<void(const RatedDocument&)>;
 
 RouteTask<> each_document(Context& context, SellerPeriod period, DocumentVisit visit) {
   co_await refuse_download(context, period.seller);
   PageRequest wanted{report_page_rows, {}, period.seller.text};
   do {
     const auto page = co_await context.market.invoices.documents_in(period, wanted);
-    for (const DocumentSummary& document : page.rows) visit(document);
+    for (const RatedDocument& document : page.rows) visit(document);
     wanted.after = page.next;
   } while (wanted.after);
   co_return {};
@@ -131,10 +158,18 @@ Reply download_document(Context& context, const Request& request, const SaleAcce
 void add_invoice_routes(Routes& routes) {
   using namespace invoice_routes;
   const Route get_details_route{get_details, allowed_to(Action::view_sale, seller_for)};
+  const Route get_bank_route{get_bank, allowed_to(Action::view_sale, seller_for)};
   routes.on("GET", "/api/seller/invoice-details", get_details_route)
       .on("PUT", "/api/seller/invoice-details",
           {put_details, form_body, allowed_to(Action::manage_invoices, seller_for)},
           replayed_by(get_details_route))
+      .on("GET", "/api/seller/bank-account", get_bank_route)
+      .on("PUT", "/api/seller/bank-account",
+          {change_bank, form_body, allowed_to(Action::manage_payouts, seller_for)},
+          replayed_by(get_bank_route))
+      .on("DELETE", "/api/seller/bank-account",
+          {change_bank, json_body, allowed_to(Action::manage_payouts, seller_for)},
+          replayed_by(get_bank_route))
       .on("GET", list_path, {list_documents, allowed_to(Action::view_money, period_for)})
       .on("GET", "/api/seller/invoices.csv",
           {export_documents, allowed_to(Action::view_money, period_for)})

@@ -23,10 +23,6 @@ Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::st
                       std::string{request.query_param("from").value_or("")},
                       std::string{request.query_param("to").value_or("")},
                       std::move(zone)};
-  if (!is_time_zone(period.time_zone)) {
-    complain(phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone");
-    return tl::unexpected{std::move(complaints)};
-  }
   const auto from = start_of_day(period.from, period.time_zone);
   const auto until = start_of_day(period.to, period.time_zone, 1);
   if (!from) complain(phrase("From must be a date such as 2027-06-01"), "from");
@@ -43,8 +39,7 @@ Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::st
 }  // namespace
 }  // namespace report_period
 
-RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action) {
-  const auto seller = co_await seller_for(context, request, action);
+RouteTask<std::string> time_zone_for(Context& context, const Request& request, UserId seller) {
   std::string zone{request.query_param("timeZone").value_or("")};
   if (zone.empty()) {
     const auto invoicer = co_await attempt(context.market.invoices.get(seller, context.deadline()));
@@ -52,6 +47,15 @@ RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Act
       co_return tl::unexpected{problem(invoicer.error())};
     zone = invoicer ? invoicer->state->details.time_zone : "UTC";
   }
+  if (is_time_zone(zone)) co_return zone;
+  co_return tl::unexpected{
+      field_error(code::invalid_parameter,
+                  phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone")};
+}
+
+RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action) {
+  const auto seller = co_await seller_for(context, request, action);
+  auto zone = co_await time_zone_for(context, request, seller);
   co_return co_await report_period::read_days(request, seller, std::move(zone));
 }
 

@@ -16,8 +16,10 @@ struct ReportPeriod {
   std::string time_zone;
 };
 
-// Days are those of ?timeZone=, or else of the seller's invoice details, or else of UTC. Otherwise
-// 400, 401, 403 or 503.
+// That of ?timeZone=, or else of the seller's invoice details, or else UTC. Otherwise 400 or 503.
+RouteTask<std::string> time_zone_for(Context& context, const Request& request, UserId seller);
+
+// Days are those of time_zone_for(). Otherwise 400, 401, 403 or 503.
 RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action);
 
 }  // namespace usher::http

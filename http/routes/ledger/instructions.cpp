@@ -3,6 +3,7 @@
 
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_service.hpp"
@@ -80,7 +81,10 @@ Reply replay_for_show(Context&, const Request&) { co_return changed_orders(0); }
 
 // POST /api/admin/payouts  ->  204 | 400 | 401 | 409 | 503
 Reply post_payouts(Context& context, const Request& request) {
-  if (!context.options.connect) co_return without_connect();
+  if (!context.options.connect) {
+    const auto earlier = co_await context.market.ledger.unpaid_payees();
+    if (earlier.empty()) co_return without_connect();
+  }
   end_turn(request);
   const auto settled =
       co_await attempt(settle_with_all(context.call_by(Principal::the_operator())));

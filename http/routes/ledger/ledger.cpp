@@ -4,6 +4,7 @@
 
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/ledger/overview.hpp"
@@ -57,12 +58,18 @@ std::optional<EntryPlace> parse_entry_place(const std::string& text) {
   return place.text() == text ? std::optional{place} : std::nullopt;
 }
 
-// GET /api/admin/ledger/entries?after  ->  200 | 400 | 401 | 410 | 503
+// GET /api/admin/ledger/entries?after&venue  ->  200 | 400 | 401 | 410 | 503
 Reply list_entries(Context& context, const Request& request) {
-  if (auto unknown = unknown_parameters(request, {"after"}); !unknown.empty())
+  if (auto unknown = unknown_parameters(request, {"after", "venue"}); !unknown.empty())
     co_return problem(std::move(unknown));
   const ListScope scope{std::string{entries_path}, context.history()};
-  const auto wanted = co_await read_page(request, context.options.pages, scope);
+  const std::string venue{request.query_param("venue").value_or("")};
+  if (!venue.empty() && venue != "true" && venue != "false")
+    co_return field_error(code::invalid_parameter,
+                          phrase("{0} {1}", "venue", phrase("must be true or false")), "venue");
+  PageLimits limits = context.options.pages;
+  limits.any_parameters = true;
+  const auto wanted = co_await read_page(request, limits, scope);
   const LedgerService& ledger = context.market.ledger;
   const auto first = parse_entry_place(wanted.after.value_or(EntryPlace{}.text()));
   if (!first || first->shard >= ledger.shard_count()) co_return unknown_cursor();
@@ -76,7 +83,8 @@ Reply list_entries(Context& context, const Request& request) {
   for (int parts = 0; place.shard < ledger.shard_count() && entries < page_entries &&
                       records < page_records && parts < page_parts_max;
        ++parts) {
-    const auto part = co_await ledger.read(place.shard, place.from);
+    const auto part = co_await ledger.read(
+        place.shard, place.from, venue == "true" ? LedgerScope::venue : LedgerScope::ledger);
     for (const LedgerLine& line : part.lines)
       write_ledger_line(json, line, context.options.currency());
     entries += part.lines.size();
@@ -87,7 +95,8 @@ Reply list_entries(Context& context, const Request& request) {
   json.end_array();
   auto response = private_json(200, std::move(body));
   if (place.shard < ledger.shard_count())
-    response.header("Link", next_link(entries_path, {{"after", cursor_in(scope, place.text())}}));
+    response.header("Link", next_link(entries_path, {{"venue", venue},
+                                                     {"after", cursor_in(scope, place.text())}}));
   co_return response;
 }
 

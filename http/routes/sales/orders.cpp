@@ -8,6 +8,7 @@
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/idempotency.hpp"
+#include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
@@ -58,26 +59,27 @@ Reply list_orders(Context& context, const Request& request, const Session& sessi
 }
 
 // Clients that send ticketId may send other fields, which have always been ignored.
-Validated<OrderRequest> wanted_by(const JsonValue& body) {
+Validated<OrderRequest> wanted_by(const JsonValue& body, const ValidationLimits& limits) {
   if (body.find("ticketId") ||
       !(body.find("showId") || body.find("ticketIds") || body.find("items")))
     return validate_order(body).map([](const TicketId& id) {
       return OrderRequest{std::nullopt, {WantedItem{{}, 1, false, id}}};
     });
-  return read_order_request(body).map_error(
-      [](const Complaint& complaint) { return Complaints{complaint}; });
+  auto order = read_order_request(body);
+  if (!order) return tl::unexpected{Complaints{order.error()}};
+  return with_additions(*std::move(order), body, limits);
 }
 
 // POST /api/orders {ticketId} | {ticketIds, code?} | {showId, items, code?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
 Reply post_order(Context& context, const Request& request, const JsonValue& body,
                  const Session& session) {
-  auto wanted = co_await wanted_by(body);
+  auto wanted = co_await wanted_by(body, context.options.validation);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   const auto once = scoped_to(wanted.show_id().slot(), key,
                               once_of(key, request, session.user.text, "POST /api/orders",
-                                      order_fingerprint(wanted), context.deadline()));
+                                      order_fingerprint(context, wanted), context.deadline()));
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, once};
   checkout.wants_whole_order = !body.find("ticketId");  // the answer must have `tickets`
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));

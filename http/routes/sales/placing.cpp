@@ -4,6 +4,7 @@
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/sales/checkout.hpp"
+#include "base/bytes.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
@@ -56,9 +57,25 @@ RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const 
   co_return placed;
 }
 
+std::vector<std::string> order_fingerprint(const Context& context, const OrderRequest& wanted) {
+  auto parts = order_fingerprint(wanted);
+  if (wanted.additions.empty()) return parts;
+  const Contact& contact = wanted.additions.contact;
+  ByteWriter personal;
+  personal.text(contact.name)
+      .text(contact.address)
+      .text(contact.tax_id)
+      .text(contact.country.value_or(""));
+  for (const GivenAnswer& answer : wanted.additions.answers.given)
+    personal.text(answer.question).u64(answer.ticket.value_or(0)).text(answer.value);
+  parts.push_back(hmac_of(context.options.auth.key, personal.take()));
+  return parts;
+}
+
 std::vector<std::string> order_fingerprint(const Context& context, const OrderRequest& wanted,
                                            const Contact& contact) {
-  auto parts = order_fingerprint(wanted);
+  auto parts = order_fingerprint(context, wanted);
+  if (contact.country) parts.push_back(*contact.country);
   for (const std::string* text : {&contact.name, &contact.email, &contact.address, &contact.tax_id})
     parts.push_back(hmac_of(context.options.auth.key, *text));
   return parts;

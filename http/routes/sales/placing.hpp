@@ -14,7 +14,9 @@ RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue&
 RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
                                 UserId caller, Checkout checkout);
 
-// A fingerprint is stored for good, so the contact enters it only as a keyed hash.
+// A fingerprint is stored for good, so answers and the contact enter it only as keyed hashes.
+[[nodiscard]] std::vector<std::string> order_fingerprint(const Context& context,
+                                                         const OrderRequest& wanted);
 [[nodiscard]] std::vector<std::string> order_fingerprint(const Context& context,
                                                          const OrderRequest& wanted,
                                                          const Contact& contact);

@@ -40,7 +40,7 @@ Response refund_response(const Context& context, const Order::State& order, cons
                               ? phrase("The tickets are already refunded")
                               : phrase("The tickets are resold or already refunded"));
   return json_response(201, json_of([&](JsonWriter& json) {
-                         write_refund(json, *refund, context.options.currency());
+                         write_refund(json, order, *refund, context.options.currency());
                        }));
 }
 

@@ -34,6 +34,7 @@ std::string_view word_for(Order::PaymentStatus status) {
     case Order::PaymentStatus::captured:
       return "captured";
     case Order::PaymentStatus::refund_due:
+    case Order::PaymentStatus::unapplied:
       return "refund_due";
     case Order::PaymentStatus::refunded:
       return "refunded";

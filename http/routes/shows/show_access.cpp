@@ -101,9 +101,10 @@ RouteTask<> refuse_to_publish(Context& context, FoundShow show) {
   const Show::State& state = *show.state;
   if (!state.was_published)
     co_await require_approval(context.call_by(state.seller), state.seller, state.details.organizer);
-  const bool takes_money =
-      std::any_of(state.categories.begin(), state.categories.end(),
-                  [](const Show::Category& category) { return category.price.minor > 0; });
+  const bool takes_money = std::any_of(
+      state.categories.begin(), state.categories.end(), [](const Show::Category& category) {
+        return category.price.minor > 0 || (category.extra && category.extra->is_donation);
+      });
   if (!context.options.connect || !takes_money) co_return {};
   co_return co_await refuse_unready_seller(context, state.seller);
 }

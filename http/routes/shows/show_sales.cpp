@@ -7,6 +7,7 @@
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
+#include "http/views/shows/extras_csv.hpp"
 #include "http/views/shows/sales_csv.hpp"
 
 namespace usher::http {
@@ -74,12 +75,31 @@ Reply export_show_sales(std::shared_ptr<std::atomic<long>> exports, Context& con
   co_return csv_download(csv.take(), "sales-" + show.id.hex());
 }
 
+Reply export_extras(std::shared_ptr<std::atomic<long>> exports, Context& context,
+                    const Request& request, const FoundShow& show) {
+  const auto separator = co_await read_separator(request);
+  const RunningExport running{*exports};
+  if (!running.is_allowed) co_return too_many_requests(1);
+  std::string csv = extras_csv_header(separator);
+  PageRequest wanted{sales_export_page_rows, {}, client_key(request.client)};
+  do {
+    const auto page = co_await context.market.ledger.paid_orders_of(show.id, wanted);
+    for (const OrderRow& order : page.rows)
+      append_extras(csv, order.id, order.state, show.state->details.time_zone,
+                    context.options.currency(), separator);
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return csv_download(std::move(csv), "extras-" + show.id.hex());
+}
+
 }  // namespace
 
 void add_show_sales_routes(Routes& routes) {
   const auto exports = std::make_shared<std::atomic<long>>(0);
   routes
       .on("GET", "/api/shows/:id/sales", {get_show_sales, allowed_to(Action::view_sale, own_show)})
+      .on("GET", "/api/shows/:id/extras.csv",
+          {std::bind_front(export_extras, exports), allowed_to(Action::view_sale, own_show)})
       .on("GET", "/api/shows/:id/sales.csv",
           {std::bind_front(export_show_sales, exports), allowed_to(Action::view_sale, own_show)});
 }

@@ -8,7 +8,7 @@ namespace usher::http {
 void CashReport::add(const CounterMovement& movement) {
   Sums& sums = sums_[{movement.is_test, local_date_text(movement.at, time_zone_), movement.member,
                       movement.tender}];
-  if (!movement.is_refund) ++sums.orders;
+  if (!movement.is_refund && movement.tickets > 0) ++sums.orders;
   (movement.is_refund ? sums.refunded_tickets : sums.tickets) += movement.tickets;
   add_bounded(movement.is_refund ? sums.refunds : sums.sales, movement.amount);
 }

@@ -16,9 +16,9 @@ std::string_view kind_of(const DocumentSummary& document) {
   return document.gross < Money{} ? "credit_note" : "invoice";
 }
 
-void write_amounts(JsonWriter& json, std::uint64_t rate, Money gross, Money tax,
+void write_amounts(JsonWriter& json, std::optional<std::uint64_t> rate, Money gross, Money tax,
                    const Currency& currency) {
-  json.key("taxRate").raw(tax_rate_text(rate));
+  json.key("taxRate").raw(rate ? tax_rate_text(*rate) : "null");
   write_money(json, "net", {gross.minor - tax.minor}, currency);
   write_money(json, "tax", tax, currency);
   write_money(json, "total", gross, currency);
@@ -27,7 +27,8 @@ void write_amounts(JsonWriter& json, std::uint64_t rate, Money gross, Money tax,
 }  // namespace
 }  // namespace invoice_view
 
-void write_document(JsonWriter& json, const DocumentSummary& document, const Currency& currency) {
+void write_document(JsonWriter& json, const RatedDocument& rated, const Currency& currency) {
+  const auto& [document, rates] = rated;
   json.begin_object()
       .field("number", document.number)
       .field("kind", invoice_view::kind_of(document));
@@ -35,6 +36,11 @@ void write_document(JsonWriter& json, const DocumentSummary& document, const Cur
   if (!document.corrects.empty()) json.field("corrects", document.corrects);
   json.field("buyerName", document.buyer).field("test", document.is_test);
   invoice_view::write_amounts(json, document.tax_rate, document.gross, document.tax, currency);
+  if (std::ranges::count(rates, rated.summary.tax_rate, &RateSum::rate) != std::ssize(rates))
+    json.key("rates").array(rates, [&](JsonWriter& out, const RateSum& sum) {
+      invoice_view::write_amounts(out.begin_object(), sum.rate, sum.gross, sum.tax, currency);
+      out.end_object();
+    });
   json.field("url", "/api/orders/" + document.order.hex() + "/invoices/" +
                         std::to_string(document.index + 1) + "/pdf");
   json.end_object();
@@ -44,6 +50,7 @@ std::string invoice_details_json(const Invoicer::Details& details) {
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("name", details.party.name).field("address", details.party.address);
     json.field("taxId", details.party.tax_id).field("prefix", details.prefix);
+    if (details.party.country) json.field("country", *details.party.country);
     json.field("note", details.note).field("timeZone", details.time_zone).end_object();
   });
 }
@@ -58,24 +65,31 @@ DocumentsCsv::DocumentsCsv(const Currency& currency, char separator, std::string
                    "tax", "total", "currency", "test"});
 }
 
-void DocumentsCsv::add(const DocumentSummary& document) {
+void DocumentsCsv::add(const RatedDocument& rated) {
+  const DocumentSummary& document = rated.summary;
   const auto amount = [&](Money money) { return spreadsheet_amount(money, currency_, separator_); };
-  std::string rate = tax_rate_text(document.tax_rate);
-  if (separator_ == ';') std::ranges::replace(rate, '.', ',');
-  append_csv_line(
-      text_, separator_,
-      {spreadsheet_text(document.number), invoice_view::kind_of(document),
-       local_date_text(document.issued_at, time_zone_), spreadsheet_text(document.order.hex()),
-       spreadsheet_text(document.corrects), spreadsheet_text(document.buyer), rate,
-       amount({document.gross.minor - document.tax.minor}), amount(document.tax),
-       amount(document.gross), currency_.code, document.is_test ? "yes" : "no"});
+  for (const RateSum& sum : rated.rates)
+    append_csv_line(
+        text_, separator_,
+        {spreadsheet_text(document.number), invoice_view::kind_of(document),
+         local_date_text(document.issued_at, time_zone_), spreadsheet_text(document.order.hex()),
+         spreadsheet_text(document.corrects), spreadsheet_text(document.buyer),
+         spreadsheet_rate(sum.rate, separator_), amount({sum.gross.minor - sum.tax.minor}),
+         amount(sum.tax), amount(sum.gross), currency_.code, document.is_test ? "yes" : "no"});
 }
 
-void TaxReport::add(const DocumentSummary& document) {
-  Sums& sums = sums_[{document.is_test, document.tax_rate}];
-  ++(document.gross < Money{} ? sums.credit_notes : sums.invoices);
-  add_bounded(sums.gross, document.gross);
-  add_bounded(sums.tax, document.tax);
+void TaxReport::add(const RatedDocument& rated) {
+  const DocumentSummary& document = rated.summary;
+  for (const RateSum& part : rated.rates) {
+    if (!part.rate) {
+      add_bounded(donations_[document.is_test], part.gross);
+      continue;
+    }
+    Sums& sums = sums_[{document.is_test, *part.rate}];
+    ++(document.gross < Money{} ? sums.credit_notes : sums.invoices);
+    add_bounded(sums.gross, part.gross);
+    add_bounded(sums.tax, part.tax);
+  }
 }
 
 void TaxReport::write(JsonWriter& json, const Currency& currency) const {
@@ -88,6 +102,12 @@ void TaxReport::write(JsonWriter& json, const Currency& currency) const {
     }
     json.end_array();
   }
+  if (donations_.empty()) return;
+  json.key("donations").begin_object();
+  for (const bool is_test : {false, true})
+    write_money(json, is_test ? "test" : "live",
+                donations_.contains(is_test) ? donations_.at(is_test) : Money{}, currency);
+  json.end_object();
 }
 
 }  // namespace usher::http

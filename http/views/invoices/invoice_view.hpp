@@ -11,14 +11,14 @@
 
 namespace usher::http {
 
-void write_document(JsonWriter& json, const DocumentSummary& document, const Currency& currency);
+void write_document(JsonWriter& json, const RatedDocument& document, const Currency& currency);
 [[nodiscard]] std::string invoice_details_json(const Invoicer::Details& details);
 
 class DocumentsCsv {
  public:
   DocumentsCsv(const Currency& currency, char separator, std::string time_zone);
 
-  void add(const DocumentSummary& document);
+  void add(const RatedDocument& document);
   [[nodiscard]] std::string take() { return std::move(text_); }
 
  private:
@@ -30,8 +30,8 @@ class DocumentsCsv {
 
 class TaxReport {
  public:
-  void add(const DocumentSummary& document);
-  // The fields `live` and `test`, each with one row for each rate.
+  void add(const RatedDocument& document);
+  // The fields `live` and `test`, each with one row for each rate, and any `donations`.
   void write(JsonWriter& json, const Currency& currency) const;
 
  private:
@@ -42,6 +42,7 @@ class TaxReport {
     Money tax;
   };
   std::map<std::pair<bool, std::uint64_t>, Sums> sums_;  // by is_test and rate
+  std::map<bool, Money> donations_;                      // by is_test
 };
 
 }  // namespace usher::http

@@ -4,6 +4,7 @@
 
 #include "actors/market/domain/price_text.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/shows/local_time.hpp"
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
 #include "http/views/ledger/ledger_view.hpp"
@@ -18,21 +19,26 @@ struct AccountPlace {
   const std::string* party = nullptr;
 };
 
-AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account) {
+AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account, LedgerScope scope) {
   using enum LedgerAccount;
+  if (scope == LedgerScope::venue && (account == takings || account == counter_takings))
+    return {"income", &entry.payee};
   switch (account) {
     case charges:
     case refunds:
     case disputes:
     case transfers:
     case gateway_fees:
+    case bank_payouts:
       return {"assets:gateway"};
     case other_refunds:
     case disputed:
+    case bank:
       return {"assets"};
     case receivable:
     case counter_sales:
     case counter_refunds:
+    case open_invoices:
       return {"assets", &entry.payee};
     case owed:
       return {"liabilities", &entry.buyer};
@@ -41,11 +47,15 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account) {
     case takings:
     case counter_owed:
     case counter_takings:
+    case sales_tax:
       return {"liabilities", &entry.payee};
     case cover:
       return {"liabilities"};
     case commission:
       return {"income"};
+    case tax_in_sales:
+    case unpaid_sales:
+      return {"income", &entry.payee};
     case gateway_costs:
       break;
   }
@@ -53,8 +63,8 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account) {
 }
 
 // A user id may be any text, so it is percent-encoded. "test:liabilities:held:ada%20b"
-std::string account_path(const ExportedEntry& entry, LedgerAccount account) {
-  const AccountPlace place = place_in(entry, account);
+std::string account_path(const ExportedEntry& entry, LedgerAccount account, LedgerScope scope) {
+  const AccountPlace place = place_in(entry, account, scope);
   std::string path = entry.mode == "live" ? "" : entry.mode + ':';
   path.append(place.parent).append(":").append(usher::name_of(account));
   if (place.party && !place.party->empty()) path.append(":").append(percent_encoded(*place.party));
@@ -106,24 +116,33 @@ std::string LedgerText::lines_of(const ExportedEntry& entry) {
   return format_ == Format::csv ? csv_rows(entry) : transaction(entry);
 }
 
+std::string LedgerText::time_of(const ExportedEntry& entry) const {
+  if (zone_ == "UTC") return entry.at;
+  const auto time = parse_local_time(entry.at.substr(0, entry.at.find('.')), "UTC");
+  return time ? offset_time_text(*time, zone_) : entry.at;
+}
+
 std::string LedgerText::csv_rows(const ExportedEntry& entry) const {
   const std::string before =
-      std::to_string(count_) + ',' + entry.at + ',' + entry.mode + ',' + entry.cause + ',';
+      std::to_string(count_) + ',' + time_of(entry) + ',' + entry.mode + ',' + entry.cause + ',';
   std::string after = ',' + std::string{currency_.code};
   for (const std::string* text :
        {&entry.order, &entry.payment, &entry.show, &entry.buyer, &entry.payee, &entry.reference})
     after.append(",").append(spreadsheet_text(*text));
   std::string rows;
   for (const Posting& posting : entry.postings) {
-    rows.append(before).append(ledger_text::account_path(entry, posting.account)).append(",");
+    rows.append(before)
+        .append(ledger_text::account_path(entry, posting.account, scope_))
+        .append(",");
     rows.append(price_text(posting.amount, currency_)).append(after).append("\n");
   }
   return rows;
 }
 
 std::string LedgerText::transaction(const ExportedEntry& entry) const {
-  std::string text = '\n' + entry.at.substr(0, entry.at.find('T')) + ' ' + entry.cause;
-  text.append("  ; time:").append(entry.at);
+  const std::string at = time_of(entry);
+  std::string text = '\n' + at.substr(0, at.find('T')) + ' ' + entry.cause;
+  text.append("  ; time:").append(at);
   const auto add_tag = [&text](std::string_view name, const std::string& value) {
     if (!value.empty()) text.append(", ").append(name).append(":").append(percent_encoded(value));
   };
@@ -134,7 +153,9 @@ std::string LedgerText::transaction(const ExportedEntry& entry) const {
   add_tag("payee_id", entry.payee);  // hledger has a tag "payee" of its own
   add_tag("reference", entry.reference);
   for (const Posting& posting : entry.postings) {
-    text.append("\n    ").append(ledger_text::account_path(entry, posting.account)).append("  ");
+    text.append("\n    ")
+        .append(ledger_text::account_path(entry, posting.account, scope_))
+        .append("  ");
     text.append(amount_with_currency(posting.amount, currency_));
   }
   return text + '\n';

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "actors/market/ledger/totals/ledger_lines.hpp"
@@ -31,7 +32,10 @@ class LedgerText {
  public:
   enum class Format { csv, hledger };
 
-  LedgerText(Format format, const Currency& currency) : format_(format), currency_(currency) {}
+  // In a venue's books, the takings are its income. Days are those of `zone`.
+  LedgerText(Format format, const Currency& currency, LedgerScope scope = LedgerScope::ledger,
+             std::string zone = "UTC")
+      : format_(format), currency_(currency), scope_(scope), zone_(std::move(zone)) {}
 
   [[nodiscard]] std::string_view header() const;
   // Empty for an entry without postings, and for a payment's second opening entry. A running node
@@ -39,11 +43,14 @@ class LedgerText {
   [[nodiscard]] std::string lines_of(const ExportedEntry& entry);
 
  private:
+  [[nodiscard]] std::string time_of(const ExportedEntry& entry) const;
   [[nodiscard]] std::string csv_rows(const ExportedEntry& entry) const;
   [[nodiscard]] std::string transaction(const ExportedEntry& entry) const;
 
   Format format_;
   Currency currency_;
+  LedgerScope scope_;
+  std::string zone_;
   std::uint64_t count_ = 0;
   std::set<std::string> opened_;  // payments
 };

@@ -47,6 +47,41 @@ void write_statements(JsonWriter& json, const std::map<std::int64_t, LedgerSums>
   json.end_array();
 }
 
+void write_income(JsonWriter& json, const LedgerSums& month, const Currency& currency) {
+  using enum LedgerAccount;
+  const std::int64_t online = month.sales.sale_amounts().net.minor;
+  const std::int64_t gross = online - month.all[counter_takings] - month.all[unpaid_sales];
+  write_money(json, "online", {online}, currency);
+  write_money(json, "boxOffice", {-month.all[counter_takings]}, currency);
+  write_money(json, "unpaid", {-month.all[unpaid_sales]}, currency);
+  write_money(json, "tax", {-month.all[sales_tax]}, currency);
+  write_money(json, "income", {gross + month.all[sales_tax]}, currency);
+}
+
+void write_books(JsonWriter& json, std::map<std::int64_t, LedgerSums> own,
+                 std::optional<std::map<std::int64_t, LedgerSums>> shop, const Currency& currency) {
+  using enum LedgerAccount;
+  if (shop)
+    for (const auto& each : *shop) own.try_emplace(each.first);
+  Balances closing, closing_of_shop;
+  json.begin_array();
+  for (const auto& [month, sums] : own) {
+    write_income(json.begin_object().field("month", month_text(month)), sums, currency);
+    closing.add(sums.all.postings());
+    write_money(json, "openInvoices", {closing[open_invoices]}, currency);
+    if (shop) {
+      const Balances& all = (*shop)[month].all;
+      closing_of_shop.add(all.postings());
+      write_money(json, "gatewayFees", {all[gateway_costs]}, currency);
+      write_money(json, "paidToBank", {all[bank]}, currency);
+      write_money(json, "atGateway", {closing_of_shop.at_gateway() + closing_of_shop[bank_payouts]},
+                  currency);
+    }
+    json.end_object();
+  }
+  json.end_array();
+}
+
 void write_payouts(JsonWriter& json, const Payouts& payouts, const Currency& currency) {
   const auto& all = payouts.transfers;
   json.key("transfers").begin_array();
@@ -100,6 +135,20 @@ std::string statements_json(const std::vector<MonthTotals>& months, const Curren
     for (const bool is_live : {true, false})
       statement_view::write_statements(json.key(is_live ? "live" : "test"),
                                        statement_view::by_month(months, is_live), currency);
+    json.end_object();
+  });
+}
+
+std::string books_json(const std::vector<MonthTotals>& own,
+                       const std::optional<std::vector<MonthTotals>>& shop, const std::string& zone,
+                       const Currency& currency) {
+  using statement_view::by_month;
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("currency", currency.code).field("timeZone", zone);
+    for (const bool is_live : {true, false})
+      statement_view::write_books(json.key(is_live ? "live" : "test"), by_month(own, is_live),
+                                  shop ? std::optional{by_month(*shop, is_live)} : std::nullopt,
+                                  currency);
     json.end_object();
   });
 }

@@ -29,5 +29,9 @@ struct PayoutPolicy {
                                        const Currency& currency);
 [[nodiscard]] std::string statements_json(const std::vector<MonthTotals>& months,
                                           const Currency& currency);
+// Both lists have the entries of a venue's books. `shop` adds the gateway's fees and payouts.
+[[nodiscard]] std::string books_json(const std::vector<MonthTotals>& own,
+                                     const std::optional<std::vector<MonthTotals>>& shop,
+                                     const std::string& zone, const Currency& currency);
 
 }  // namespace usher::http

@@ -42,12 +42,15 @@ void write_terms(JsonWriter& json, const ProductionView& view) {
   write_categories(json, as_show);
 }
 
-std::optional<Money> lowest_price(const Show::State& show) {
+std::optional<Money> lowest_price(const Show::State& show, TimeMs now) {
   std::optional<Money> lowest;
   const auto quotas = show.quotas();
   for (std::size_t i = 0; i < quotas.size(); ++i) {
-    if (quotas[i].capacity == 0 || show.categories[i].is_hidden) continue;
-    const Money price = price_ticket(show.categories[i].price, show.details.pricing()).total;
+    const Show::Category& category = show.categories[i];
+    if (quotas[i].capacity == 0 || category.is_hidden || category.extra ||
+        !category.is_in_window(now))
+      continue;
+    const Money price = price_ticket(category.price, show.details.pricing()).total;
     lowest = std::min(lowest.value_or(price), price);
   }
   return lowest;
@@ -71,7 +74,7 @@ void write_date(JsonWriter& json, const ProductionView& view, const DateView& ea
   write_show_time(json, "startsAt", each.starts_at(),
                   (show ? *show : view.production.show).details.time_zone);
   json.field("soldOut", each.is_sold_out);
-  if (const auto price = show ? lowest_price(*show) : std::nullopt)
+  if (const auto price = show ? lowest_price(*show, view.now) : std::nullopt)
     json.key("lowestPrice").raw(to_decimal(*price, view.currency));
   if (view.is_for_member) {
     json.field("pending", view.production.is_behind(each.date));

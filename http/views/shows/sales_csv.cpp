@@ -58,14 +58,45 @@ std::string spreadsheet_amount(Money amount, const Currency& currency, char sepa
   return text;
 }
 
+std::string spreadsheet_rate(std::optional<std::uint64_t> rate, char separator) {
+  std::string text = rate ? tax_rate_text(*rate) : "";
+  if (separator == ';') std::ranges::replace(text, '.', ',');
+  return text;
+}
+
+std::string spreadsheet_time(std::optional<TimeMs> time, const std::string& zone) {
+  if (!time) return {};
+  std::string text = offset_time_text(*time, zone);
+  text.resize(text.find_last_of("+-"));
+  std::replace(text.begin(), text.end(), 'T', ' ');
+  return text;
+}
+
 SalesCsv::SalesCsv(const Show::State& show, const Currency& currency, char separator)
-    : show_(show), currency_(currency), separator_(separator), text_(utf8_bom) {
+    : show_(show),
+      currency_(currency),
+      separator_(separator),
+      questions_(show.details.questions.value_or(std::vector<Question>{})) {}
+
+template <class CellOf>
+void SalesCsv::append_answers(CellOf cell_of) {
+  text_.resize(text_.size() - 2);
+  for (const Question& question : questions_)
+    text_ += separator_ + spreadsheet_text(cell_of(question));
+  text_ += "\r\n";
+}
+
+// The columns are fixed from here on.
+void SalesCsv::begin_lines() {
+  if (!text_.empty()) return;
+  text_ = utf8_bom;
   append_csv_line(
       text_, separator_,
       {"ticket",      "order",       "buyer",  "category",      "section", "row",  "seat",
        "price",       "currency",    "status", "checked in at", "resale",  "test", "purchased at",
        "buyer name",  "buyer email", "holder", "holder email",  "channel", "code", "discount",
        "booking fee", "tax"});
+  append_answers([](const Question& question) { return question.text; });
 }
 
 void SalesCsv::note_user(const UserId& user) {
@@ -85,13 +116,23 @@ void SalesCsv::learn(const OrderId& id, const Order::State& order) {
   note_user(order.buyer);
   if (const auto& show = order.show) {
     if (show->code) known.code = show->code->text;
-    for (const OrderedSeat& seat : show->seats) {
+    for (const OrderedSeat& seat : show->tickets()) {
       if (seat.parts) known.parts.emplace_back(seat.ticket, *seat.parts);
       if (const TicketReturn* returned = order.find_return(seat.ticket))
         known.former.push_back({seat, returned->void_reason ? "void" : "refunded"});
       else if (order.find_resale(seat.ticket))
         known.former.push_back({seat, "resold"});
     }
+  }
+  if (const auto& answers = order.answers) {
+    for (const Question& question : answers->asked)
+      if (text_.empty() && std::ranges::count(questions_, question.id, &Question::id) == 0)
+        questions_.push_back(question);
+    for (const GivenAnswer& answer : answers->given)
+      known.answers.emplace_back(
+          answer.ticket ? std::optional{order.show.value().seats.at(*answer.ticket).ticket}
+                        : std::nullopt,
+          answer);
   }
   orders_.insert_or_assign(id, std::move(known));
 }
@@ -128,7 +169,7 @@ void SalesCsv::add(const TicketRow& ticket) {
   const Ticket::State& state = ticket.state;
   const Ticket::Hold* hold = state.sale();
   if (!hold && state.hold) hold = &*state.hold;
-  if (!hold) return;
+  if (!hold || state.is_extra()) return;
   for (const Sale& sale : sales_up_to(hold->order, state)) add_sale(ticket, sale, *hold);
 }
 
@@ -155,25 +196,23 @@ void SalesCsv::add_sale(const TicketRow& ticket, const Sale& sale, const Ticket:
     });
   if (is_last && state.admission) line.admitted_at = state.admission->at;
   if (is_last && state.valid_code()) line.holder = present.holder ? &*present.holder : &state.buyer;
+  line.is_passed_on = !is_last || present.transferred;
   add_line(line);
 }
 
 std::string SalesCsv::take() {
+  begin_lines();
   for (const auto& [id, order] : orders_)
     for (const FormerTicket& each : order.former)
       add_line({each.seat, id, &order, order.buyer, each.status, order.is_resale});
   return std::move(text_);
 }
 
-std::string SalesCsv::time_cell(std::optional<TimeMs> time) const {
-  if (!time) return {};
-  std::string text = offset_time_text(*time, show_.details.time_zone);
-  text.resize(text.find_last_of("+-"));
-  std::replace(text.begin(), text.end(), 'T', ' ');
-  return text;
-}
-
 void SalesCsv::add_line(const Line& line) {
+  begin_lines();
+  const auto time_cell = [&](std::optional<TimeMs> time) {
+    return spreadsheet_time(time, show_.details.time_zone);
+  };
   static const KnownOrder unknown;
   const KnownOrder& order = line.order ? *line.order : unknown;
   const OrderedSeat& seat = line.seat;
@@ -211,6 +250,13 @@ void SalesCsv::add_line(const Line& line) {
                    amount(parts.discount),
                    amount(parts.fee),
                    amount(parts.tax)});
+  append_answers([&](const Question& question) -> std::string_view {
+    for (const auto& [ticket, answer] : order.answers)
+      if (answer.question == question.id &&
+          (!ticket || (ticket == seat.ticket && !line.is_passed_on)))
+        return answer.value;
+    return {};
+  });
 }
 
 }  // namespace usher::http

@@ -26,6 +26,10 @@ void append_csv_line(std::string& text, char separator,
 [[nodiscard]] std::string spreadsheet_amount(Money amount, const Currency& currency,
                                              char separator);
 
+// Empty without a rate.
+[[nodiscard]] std::string spreadsheet_rate(std::optional<std::uint64_t> rate, char separator);
+[[nodiscard]] std::string spreadsheet_time(std::optional<TimeMs> time, const std::string& zone);
+
 class SalesCsv {
  public:
   // The show must outlive this object.
@@ -64,6 +68,7 @@ class SalesCsv {
     std::string code = {};
     std::vector<std::pair<TicketId, PriceParts>> parts = {};
     std::vector<FormerTicket> former = {};  // until their lines are written
+    std::vector<std::pair<std::optional<TicketId>, GivenAnswer>> answers = {};
   };
   struct Line {
     const OrderedSeat& seat;
@@ -74,6 +79,7 @@ class SalesCsv {
     bool is_resale = false;
     std::optional<TimeMs> admitted_at = {};
     const UserId* holder = nullptr;
+    bool is_passed_on = false;  // then the buyer's answers are not about its holder
   };
 
   // Those that lead to `last`, oldest first.
@@ -82,7 +88,10 @@ class SalesCsv {
   void add_sale(const TicketRow& ticket, const Sale& sale, const Ticket::Hold& present);
   void add_line(const Line& line);
   void note_user(const UserId& user);
-  [[nodiscard]] std::string time_cell(std::optional<TimeMs> time) const;
+  // Ends the last line with one more cell for each question.
+  template <class CellOf>
+  void append_answers(CellOf cell_of);
+  void begin_lines();
 
   const Show::State& show_;
   Currency currency_;
@@ -91,6 +100,7 @@ class SalesCsv {
   std::map<OrderId, KnownOrder> orders_;
   std::unordered_map<std::string, std::string> addresses_;  // by user; empty if there is none
   std::set<UserId> new_users_;
+  std::vector<Question> questions_;  // the show's, and then removed ones that have answers
 };
 
 }  // namespace usher::http

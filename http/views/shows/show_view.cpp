@@ -22,15 +22,54 @@ std::uint64_t total_capacity(const Show::State& show) {
   std::uint64_t sum = show.plan.seats();
   for (const MarkedSeats& range : show.seat_marks())
     if (range.mark.kind == SeatKind::unsold) sum -= range.count;
-  for (const auto& category : show.categories) sum += category.capacity.value_or(0);
+  for (const auto& category : show.categories)
+    if (!category.extra) sum += category.capacity.value_or(0);
   return sum;
 }
 
 std::string total_price_text(const ShowView& view, std::size_t number,
                              const Discount& discount = {}) {
-  const Money price = view.show.categories[number].price;
-  return to_decimal(price_ticket(price, view.show.details.pricing(), discount).total,
-                    view.currency);
+  const Show::Category& category = view.show.categories[number];
+  const Pricing pricing = view.show.details.pricing(category.extra);
+  return to_decimal(price_ticket(category.price, pricing, discount).total, view.currency);
+}
+
+void write_type_rules(JsonWriter& json, const ShowView& view, const Show::Category& category) {
+  if (const auto& window = category.window) {
+    write_show_time(json, "saleOpensAt", window->opens_at, view.show.details.time_zone);
+    write_show_time(json, "saleClosesAt", window->closes_at, view.show.details.time_zone);
+    json.field("onSale", category.is_in_window(view.now));
+  }
+  if (const auto& extra = category.extra) {
+    if (extra->is_donation) json.field("donation", true);
+    if (extra->tax_rate) json.key("taxRate").raw(tax_rate_text(*extra->tax_rate));
+  }
+  if (!category.entry) return;
+  json.field("entry", std::string_view{category.entry->is_daily ? "daily" : "window"});
+  if (category.entry->is_daily) return;
+  json.field("entryMinutesBefore", category.entry->opens_before_ms / 60'000);
+  json.field("entryMinutesAfter", category.entry->closes_after_ms / 60'000);
+}
+
+void write_question(JsonWriter& json, const Question& question) {
+  json.begin_object().field("id", question.id).field("kind", name_of(question.kind));
+  json.field("text", question.text).field("perTicket", question.is_per_ticket);
+  json.field("required", question.is_required);
+  if (!question.options.empty())
+    json.key("options").array(question.options,
+                              [](JsonWriter& out, const std::string& each) { out.text(each); });
+  json.end_object();
+}
+
+void write_checkout_rules(JsonWriter& json, const ShowView& view) {
+  const Show::Details& details = view.show.details;
+  if (details.questions) json.key("questions").array(*details.questions, write_question);
+  if (const auto& terms = details.pay_later)
+    json.field("payLaterDays", terms->within_ms / 86'400'000)
+        .field("payLaterPlaces", terms->places_max);
+  if (details.resale_fee) json.key("resaleFee").raw(to_decimal(*details.resale_fee, view.currency));
+  if (details.address_above)
+    json.key("addressAbove").raw(to_decimal(*details.address_above, view.currency));
 }
 
 void write_pricing(JsonWriter& json, const ShowView& view) {
@@ -57,6 +96,27 @@ void begin_show_category(JsonWriter& json, const ShowView& view, std::size_t num
   if (view.availability) json.field("available", view.counts_of(number).free);
   if (const auto accessible = view.counts_of(number).accessible)
     json.field("accessible", *accessible);
+  write_type_rules(json, view, category);
+}
+
+void write_offer(JsonWriter& json, const ShowView& view, const std::vector<std::size_t>& numbers) {
+  json.begin_array();
+  const auto quotas = view.show.quotas();
+  const auto covered = view.code ? view.code->terms.covered_in(view.show) : std::vector<bool>{};
+  std::size_t position = 0;
+  for (const std::size_t i : numbers) {
+    const Show::Category& category = view.show.categories[i];
+    begin_show_category(json, view, i, quotas[i]);
+    if (i != position++ && !category.extra) json.field("index", i);
+    const Discount discount = view.code && covered[i] ? view.code->terms.discount : Discount{};
+    if (view.code && covered[i]) json.key("codePrice").raw(total_price_text(view, i, discount));
+    if (const Pricing pricing = view.show.details.pricing(category.extra);
+        pricing.adds_tax_to_order())
+      json.key("netPrice")
+          .raw(to_decimal(price_ticket(category.price, pricing, discount).net, view.currency));
+    json.end_object();
+  }
+  json.end_array();
 }
 
 void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t number) {
@@ -66,7 +126,8 @@ void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t numb
   json.begin_object().field("@type", "Offer").field("name", show.categories[number].name);
   json.key("price").raw(total_price_text(view, number));
   json.field("priceCurrency", currency);
-  if (show.status(view.now) != Show::Status::on_sale)
+  if (show.status(view.now) != Show::Status::on_sale ||
+      !show.categories[number].is_in_window(view.now))
     json.field("availability", "https://schema.org/OutOfStock");
   else if (view.availability)
     json.key("availability")
@@ -89,15 +150,16 @@ QuotaCounts ShowView::counts_of(std::size_t category) const {
   return availability->categories[category];
 }
 
-std::vector<std::size_t> ShowView::categories() const {
+std::vector<std::size_t> ShowView::seen(bool are_extras) const {
   const auto covered = code ? code->terms.covered_in(show) : std::vector<bool>{};
-  std::vector<std::size_t> seen;
+  std::vector<std::size_t> found;
   for (const bool is_hidden : {false, true})
     for (std::size_t i = 0; i < show.categories.size(); ++i)
       if (show.categories[i].is_hidden.has_value() == is_hidden &&
+          show.categories[i].extra.has_value() == are_extras &&
           (!is_hidden || is_for_member || (code && covered[i])))
-        seen.push_back(i);
-  return seen;
+        found.push_back(i);
+  return found;
 }
 
 std::string ShowView::name_of(std::size_t category) const {
@@ -142,28 +204,16 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
     json.field("returnHoursBefore", terms->closes_before_ms / 3'600'000);
     json.key("returnFee").raw(to_decimal(terms->fee, view.currency));
   }
+  write_checkout_rules(json, view);
   write_pricing(json, view);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
   if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show.plan)));
 }
 
 void write_categories(JsonWriter& json, const ShowView& view) {
-  json.key("categories").begin_array();
-  const auto quotas = view.show.quotas();
-  const auto covered = view.code ? view.code->terms.covered_in(view.show) : std::vector<bool>{};
-  std::size_t position = 0;
-  for (const std::size_t i : view.categories()) {
-    begin_show_category(json, view, i, quotas[i]);
-    if (i != position++) json.field("index", i);
-    const Discount discount = view.code && covered[i] ? view.code->terms.discount : Discount{};
-    if (view.code && covered[i]) json.key("codePrice").raw(total_price_text(view, i, discount));
-    if (const Pricing pricing = view.show.details.pricing(); pricing.adds_tax_to_order()) {
-      const Money net = price_ticket(view.show.categories[i].price, pricing, discount).net;
-      json.key("netPrice").raw(to_decimal(net, view.currency));
-    }
-    json.end_object();
-  }
-  json.end_array();
+  write_offer(json.key("categories"), view, view.categories());
+  if (const auto extras = view.seen(/*are_extras=*/true); !extras.empty())
+    write_offer(json.key("extras"), view, extras);
 }
 
 std::string picture_path(const ShowId& id, const StoredPicture& picture, bool is_production) {
@@ -269,13 +319,17 @@ void write_sales_totals(JsonWriter& json, const ShowView& view, const ShowSales&
 std::string show_sales_json(const ShowView& view, const ShowSales& sales) {
   return json_of([&](JsonWriter& json) {
     write_sales_totals(json.begin_object(), view, sales);
-    json.key("categories").begin_array();
-    for (std::size_t i = 0; i < view.show.categories.size(); ++i) {
-      json.begin_object().field("name", view.show.categories[i].name);
-      write_quota_counts(json, view.counts_of(i));
-      json.end_object();
-    }
-    json.end_array().field("intervalMs", sales.bucket_ms).key("timeline").begin_array();
+    std::vector<std::size_t> tickets, extras;
+    for (std::size_t i = 0; i < view.show.categories.size(); ++i)
+      (view.show.categories[i].extra ? extras : tickets).push_back(i);
+    const auto write_counts = [&](JsonWriter& out, std::size_t i) {
+      out.begin_object().field("name", view.show.categories[i].name);
+      write_quota_counts(out, view.counts_of(i));
+      out.end_object();
+    };
+    json.key("categories").array(tickets, write_counts);
+    if (!extras.empty()) json.key("extras").array(extras, write_counts);
+    json.field("intervalMs", sales.bucket_ms).key("timeline").begin_array();
     for (const SalesBucket& bucket : sales.buckets) {
       json.begin_object().field("from", iso_time(bucket.from)).field("tickets", bucket.tickets);
       json.key("takings").raw(to_decimal(bucket.takings, view.currency)).end_object();

@@ -23,7 +23,8 @@ struct ShowView {
 
   // The indexes of the categories that the reader sees. Hidden ones come last, so that the others
   // have the same positions for everybody.
-  [[nodiscard]] std::vector<std::size_t> categories() const;
+  [[nodiscard]] std::vector<std::size_t> categories() const { return seen(/*are_extras=*/false); }
+  [[nodiscard]] std::vector<std::size_t> seen(bool are_extras) const;
   // The category's name, or hidden_label() if the reader does not see it.
   [[nodiscard]] std::string name_of(std::size_t category) const;
   // Free places that the reader can order. Needs the availability.
@@ -50,7 +51,7 @@ void write_show(JsonWriter& json, const ShowView& view);
 void write_picture(JsonWriter& json, const std::string& path);
 void write_description_html(JsonWriter& json, const Show::Details& details);
 void write_sale_rules(JsonWriter& json, const ShowView& view);
-void write_categories(JsonWriter& json, const ShowView& view);
+void write_categories(JsonWriter& json, const ShowView& view);  // and extras
 // A schema.org Event. `origin` is the shop's, or empty.
 [[nodiscard]] std::string show_schema_json(const ShowView& view, const std::string& origin);
 // These need the availability.

@@ -55,7 +55,10 @@ std::string_view name_of(MailKind kind) {
                                 "sign_in_link",
                                 "health_failed",
                                 "operator_added",
-                                "operator_removed"};
+                                "operator_removed",
+                                "reservation",
+                                "payment_reminder",
+                                "reservation_lapsed"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

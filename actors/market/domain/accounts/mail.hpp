@@ -76,8 +76,12 @@ enum class MailKind : std::uint8_t {
   health_failed,   // to an operator's own address: about (the item's name), title (its whole text)
   operator_added,  // to each operator; quantity is 1 for the one concerned
   operator_removed,  // likewise
+  // To the buyer of an order that is paid later: order id, title, amount, quantity.
+  reservation,
+  payment_reminder,
+  reservation_lapsed,
 };
-constexpr MailKind last_of(MailKind) { return MailKind::operator_removed; }
+constexpr MailKind last_of(MailKind) { return MailKind::reservation_lapsed; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -119,6 +123,10 @@ constexpr MailKind last_of(MailKind) { return MailKind::operator_removed; }
          kind == MailKind::tickets_restated;
 }
 
+[[nodiscard]] constexpr bool asks_to_pay(MailKind kind) {
+  return kind == MailKind::reservation || kind == MailKind::payment_reminder;
+}
+
 // What a reseller is sent when a restore has undone the resale.
 [[nodiscard]] constexpr MailKind lost_resale_mail(bool by_payout) {
   return by_payout ? MailKind::resale_reverted : MailKind::resale_lost;
@@ -140,6 +148,7 @@ struct OwnerNotice {
     second_factor_optional,
     second_factor_required,  // it goes to every member
     ownership_begun,         // of the recipient
+    bank_account_changed,
   };
   UserId seller;
   What what = What::invited;
@@ -147,7 +156,7 @@ struct OwnerNotice {
   bool operator==(const OwnerNotice&) const = default;
 };
 constexpr OwnerNotice::What last_of(OwnerNotice::What) {
-  return OwnerNotice::What::ownership_begun;
+  return OwnerNotice::What::bank_account_changed;
 }
 
 struct MailRequest {
@@ -168,6 +177,7 @@ struct MailRequest {
   AddedField<bool, 14> is_repeat = {};    // true or empty: the order's confirmation was sent before
   AddedField<OwnerNotice, 14> notice = {};
   AddedField<std::string, 14> language = {};
+  AddedField<bool, 14> is_counter_money = {};  // true or empty: no card can be refunded
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -10,20 +10,34 @@ namespace billing_rules {
 namespace {
 
 // The gateway may still refuse a refund that was requested, and clearing may still cover a loss.
-bool is_changing(const Order::State& order, const Order::Payment& payment) {
-  return !order.is_called_off &&
-         (order.awaits_clearing() || has_refund_in(payment, Refund::Status::requested));
+bool is_changing(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && !order.is_called_off &&
+         (order.awaits_clearing() || has_refund_in(*payment, Refund::Status::requested));
+}
+
+Party party_of(const Contact& contact) {
+  return {contact.name, contact.address, contact.tax_id, contact.country};
+}
+
+// What the documents should add up to for each line.
+std::vector<Money> due_by_line(const Order::State& order) {
+  if (order.captured_payment()) return kept_by_line(order);
+  std::vector<Money> due;
+  for (const OrderedSeat& seat : order.show.value().seats)
+    due.push_back(order.has_ended() ? Money{} : seat.price);
+  return due;
 }
 
 // The tax was stored with the line, so a refund of all of it returns exactly that.
-void add_corrections(const Order::State& order, Document& document) {
-  const std::vector<Money> kept = kept_by_line(order);
+void add_differences(const Order::State& order, const std::vector<Money>& due, Document& document) {
   const auto items = order.items();
-  for (std::size_t i = 0; i < kept.size(); ++i) {
+  for (std::size_t i = 0; i < due.size(); ++i) {
     const OrderedSeat& seat = order.show.value().seats[i];
-    const std::int64_t tax = seat.parts.value_or(PriceParts{}).tax.minor;
-    DocumentLine line{i, items[i].title, kept[i], {}};
-    line.parts.tax = {rounded_share(tax, kept[i].minor, seat.price.minor)};
+    const PriceParts parts = seat.parts.value_or(PriceParts{});
+    DocumentLine line{i, items[i].title, due[i], {}, seat.extra};
+    if (document.is_replacement && due[i] == seat.price) line.parts = parts;
+    line.parts.tax = {rounded_share(parts.tax.minor, due[i].minor, seat.price.minor)};
     for (const Document& earlier : order.documents.value())
       for (const DocumentLine& each : earlier.lines) {
         if (each.position != i) continue;
@@ -32,6 +46,22 @@ void add_corrections(const Order::State& order, Document& document) {
       }
     if (line.gross != Money{}) document.lines.push_back(std::move(line));
   }
+}
+
+// A new invoice follows a credit note for all that the former one has left.
+void correct_invoice(const Order::State& order, Document& document) {
+  const Document& invoice = *latest_invoice(order);
+  document.index = order.documents.value().size();
+  document.corrects = invoice.number;
+  document.supply = invoice.supply;
+  const bool is_credited = invoiced_total(order) == Money{};
+  if (order.needs_new_invoice && is_credited)
+    document.is_replacement = true;
+  else
+    document.buyer = invoice.buyer;
+  const bool credits_all = order.needs_new_invoice && !is_credited;
+  add_differences(order, credits_all ? std::vector<Money>(order.lines()) : due_by_line(order),
+                  document);
 }
 
 }  // namespace
@@ -49,41 +79,69 @@ Money Document::tax() const {
   return sum;
 }
 
+std::vector<RateSum> Document::sums_by_rate() const {
+  std::vector<RateSum> sums;
+  for (const DocumentLine& line : lines) {
+    const auto rate = tax_rate_of(line);
+    const auto known = std::ranges::find(sums, rate, &RateSum::rate);
+    RateSum& sum = known == sums.end() ? sums.emplace_back(RateSum{rate, {}, {}}) : *known;
+    sum.gross.minor += line.gross.minor;
+    sum.tax.minor += line.parts.tax.minor;
+  }
+  return sums;
+}
+
+bool is_misaddressed(const Document& invoice, const Contact& contact) {
+  return !contact.address.empty() && invoice.buyer != billing_rules::party_of(contact);
+}
+
+const Document* latest_invoice(const Order::State& order) {
+  const Document* latest = nullptr;
+  if (order.documents)
+    for (const Document& each : *order.documents)
+      if (each.is_invoice()) latest = &each;
+  return latest;
+}
+
+Money invoiced_total(const Order::State& order) {
+  Money sum;
+  if (order.documents)
+    for (const Document& each : *order.documents) sum.minor += each.gross().minor;
+  return sum;
+}
+
 bool awaits_document(const Order::State& order) {
-  const Order::Payment* payment = order.captured_payment();
-  if (!payment || !order.show || !order.show->tax_rate || order.is_free()) return false;
-  if (!order.documents) return true;
-  if (billing_rules::is_changing(order, *payment)) return false;
-  std::int64_t difference = 0;
-  for (const Money kept : kept_by_line(order)) difference += kept.minor;
-  for (const Document& each : *order.documents) difference -= each.gross().minor;
-  return difference != 0;
+  if (!order.show || !order.show->tax_rate || order.is_free()) return false;
+  if (!order.documents)
+    return order.captured_payment() ||
+           (!order.has_ended() && order.pay_later() && order.pay_later()->wants_invoice);
+  if (billing_rules::is_changing(order)) return false;
+  Money due;
+  for (const Money line : billing_rules::due_by_line(order)) due.minor += line.minor;
+  return due != invoiced_total(order) || (order.needs_new_invoice && due != Money{});
 }
 
 std::optional<Document> next_document(const OrderId& id, const Order::State& order) {
   if (!awaits_document(order)) return std::nullopt;
-  const Order::Payment& payment = *order.captured_payment();
   const OrderedShow& show = order.show.value();
-  Document document{.order = id,
-                    .tax_rate = show.tax_rate.value(),
-                    .paid_at = order.ended_at,
-                    .is_test = payment.is_test()};
-  if (const CounterSale* sale = payment.counter()) document.tender = sale->tender;
+  Document document{.order = id, .tax_rate = show.tax_rate.value()};
+  if (const Order::Payment* payment = order.captured_payment()) {
+    document.paid_at = order.ended_at;
+    document.is_test = payment->is_test();
+    if (const CounterSale* sale = payment->counter()) document.tender = sale->tender;
+  } else {
+    document.is_test = books_of(show.pay_later.value().mode) != PaymentMode::live;
+    document.due = PaymentDue{order.deadline, show.pay_later.value().bank};
+  }
+  if (order.contact) document.buyer = billing_rules::party_of(*order.contact);
   if (order.documents) {
-    const Document& first = order.documents->front();
-    document.index = order.documents->size();
-    document.buyer = first.buyer;
-    document.corrects = first.number;
-    document.supply = first.supply;
-    billing_rules::add_corrections(order, document);
+    billing_rules::correct_invoice(order, document);
     return document;
   }
-  if (const auto& buyer = order.contact)
-    document.buyer = {buyer->name, buyer->address, buyer->tax_id};
   const auto items = order.items();
   for (std::size_t i = 0; i < items.size(); ++i)
-    document.lines.push_back(
-        {i, items[i].title, items[i].price, show.seats[i].parts.value_or(PriceParts{})});
+    document.lines.push_back({i, items[i].title, items[i].price,
+                              show.seats[i].parts.value_or(PriceParts{}), show.seats[i].extra});
   return document;
 }
 

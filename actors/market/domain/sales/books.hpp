@@ -47,11 +47,12 @@ struct Handback {
 };
 
 // Persisted: never renumber.
-enum class Tender : std::uint8_t { cash = 1, terminal, complimentary };
-constexpr Tender last_of(Tender) { return Tender::complimentary; }
+enum class Tender : std::uint8_t { cash = 1, terminal, complimentary, transfer };
+constexpr Tender last_of(Tender) { return Tender::transfer; }
 [[nodiscard]] std::string_view name_of(Tender tender);
 
-// The seller took the money at the box office. No gateway knows of it, or of its refunds.
+// The seller took the money at the box office or by transfer. No gateway knows of it, or of its
+// refunds.
 struct CounterSale {
   Tender tender = Tender::cash;
   UserId member;  // empty for an API key
@@ -78,6 +79,7 @@ struct Books {
   // Tickets whose resale was refunded or charged back by the rules of release 0.3.0. They did not
   // come back, so the buyer is owed their price. Never an empty list.
   AddedField<std::vector<TicketId>, 13> forfeited = {};
+  AddedField<Money, 14> unapplied = {};  // the amount of a payment with that status
   bool operator==(const Books&) const = default;
 };
 

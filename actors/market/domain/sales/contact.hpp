@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "actors/market/domain/ids.hpp"
+#include "actors/runtime/model/added_field.hpp"
 
 namespace usher {
 
@@ -14,7 +15,8 @@ struct Contact {
   std::string name = {};
   std::string address = {};  // postal, for the invoice; it may have several lines
   std::string tax_id = {};
-  std::string email = {};  // only of a guest
+  std::string email = {};                    // only of a guest
+  AddedField<std::string, 14> country = {};  // of the address: ISO 3166-1 alpha-2, never empty
   bool operator==(const Contact&) const = default;
 };
 

@@ -48,6 +48,8 @@ Invoicer::Decision Invoicer::decide(const State* state, const Command& command, 
   } else if (const auto* issue = std::get_if<Issue>(&command)) {
     if (!state->batch.empty()) return reject(Rejection::stale_version);  // I2
     accepted.events.emplace_back(invoicer_rules::numbered(*state, *issue, now));
+  } else if (const auto* wanted = std::get_if<SetBank>(&command)) {
+    if (state->bank != wanted->bank) accepted.events.emplace_back(BankSet{wanted->bank});
   } else if (!state->batch.empty()) {
     accepted.events.emplace_back(BatchFinished{});
   }
@@ -56,10 +58,13 @@ Invoicer::Decision Invoicer::decide(const State* state, const Command& command, 
 
 Invoicer::State Invoicer::evolve(const State* state, const Event& event) {
   if (const auto* issued = std::get_if<Issued>(&event))
-    return {state ? state->details : Details{}, issued->live, issued->test, issued->documents};
+    return {state ? state->details : Details{}, issued->live, issued->test, issued->documents,
+            state ? state->bank.as_optional() : std::nullopt};
   State next = state ? *state : State{};
   if (const auto* set = std::get_if<DetailsSet>(&event))
     next.details = set->details;
+  else if (const auto* changed = std::get_if<BankSet>(&event))
+    next.bank = changed->bank;
   else
     next.batch.clear();
   return next;

@@ -51,7 +51,12 @@ struct Invoicer {
   struct FinishBatch {
     bool operator==(const FinishBatch&) const = default;
   };
-  using Command = std::variant<SetDetails, Issue, FinishBatch>;
+  struct SetBank {
+    static constexpr std::uint16_t since = 14;
+    std::optional<BankAccount> bank;
+    bool operator==(const SetBank&) const = default;
+  };
+  using Command = std::variant<SetDetails, Issue, FinishBatch, SetBank>;
 
   struct DetailsSet {
     Details details;
@@ -66,13 +71,18 @@ struct Invoicer {
   struct BatchFinished {
     bool operator==(const BatchFinished&) const = default;
   };
-  using Event = std::variant<DetailsSet, Issued, BatchFinished>;
+  struct BankSet {
+    std::optional<BankAccount> bank;
+    bool operator==(const BankSet&) const = default;
+  };
+  using Event = std::variant<DetailsSet, Issued, BatchFinished, BankSet>;
 
   struct State {
     Details details;
     Series live;
     Series test;
     std::vector<Document> batch;
+    AddedField<BankAccount, 14> bank = {};  // for orders that are paid later
     bool operator==(const State&) const = default;
   };
 

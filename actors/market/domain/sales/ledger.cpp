@@ -6,11 +6,31 @@
 namespace usher {
 
 std::string_view name_of(LedgerAccount account) {
-  constexpr std::array names = {
-      "charges",       "refunds",         "disputes",     "transfers",      "gateway_fees",
-      "other_refunds", "disputed",        "owed",         "held",           "payable",
-      "receivable",    "takings",         "commission",   "cover",          "gateway_costs",
-      "counter_sales", "counter_refunds", "counter_owed", "counter_takings"};
+  constexpr std::array names = {"charges",
+                                "refunds",
+                                "disputes",
+                                "transfers",
+                                "gateway_fees",
+                                "other_refunds",
+                                "disputed",
+                                "owed",
+                                "held",
+                                "payable",
+                                "receivable",
+                                "takings",
+                                "commission",
+                                "cover",
+                                "gateway_costs",
+                                "counter_sales",
+                                "counter_refunds",
+                                "counter_owed",
+                                "counter_takings",
+                                "sales_tax",
+                                "tax_in_sales",
+                                "open_invoices",
+                                "unpaid_sales",
+                                "bank",
+                                "bank_payouts"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(LedgerAccount{})));
   return names.at(static_cast<std::size_t>(account) - 1);
 }

@@ -38,8 +38,15 @@ enum class LedgerAccount : std::uint8_t {
   counter_refunds = 17,
   counter_owed = 18,  // to buyers, by the seller
   counter_takings = 19,
+  // These three pairs are only in a venue's books, which add them to the accounts above.
+  sales_tax = 20,
+  tax_in_sales = 21,
+  open_invoices = 22,
+  unpaid_sales = 23,
+  bank = 24,
+  bank_payouts = 25,  // from the shop's balance at the gateway
 };
-constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::counter_takings; }
+constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::bank_payouts; }
 [[nodiscard]] std::string_view name_of(LedgerAccount account);
 [[nodiscard]] constexpr bool is_at_gateway(LedgerAccount account) {
   return account <= LedgerAccount::gateway_fees;

@@ -1,4 +1,4 @@
-// The rules of an order: one overload per command and per event; a missing one does not compile.
+// The rules of an order, with one overload for each command. order_events.cpp applies its events.
 #include "actors/market/domain/sales/order.hpp"
 
 #include <algorithm>
@@ -28,15 +28,6 @@ Order::Cancelled cancelled(const Order::State& order, Order::Reason reason, Time
   return {order.buyer, order.ticket.id, reason, now};
 }
 
-// O2: there is exactly one while the order awaits payment.
-const Order::Payment& payment_in_flight(const Order::State& order) {
-  const auto started = std::find_if(
-      order.payments.begin(), order.payments.end(),
-      [](const Order::Payment& payment) { return payment.status == PaymentStatus::started; });
-  INVARIANT(started != order.payments.end());
-  return *started;
-}
-
 // ---- StartPayment
 
 // What a repeated request is answered: what became of the attempt it names.
@@ -50,6 +41,7 @@ Order::Decision outcome_of(const Order::Payment& payment) {
     case PaymentStatus::refunded:
     case PaymentStatus::refund_refused:
     case PaymentStatus::written_off:
+    case PaymentStatus::unapplied:
       break;
   }
   return reject(Rejection::payment_declined);
@@ -168,6 +160,8 @@ Order::Decision follow_verdict(const Order::State& order, const Order::SettleByO
     case PaymentStatus::captured:
       if (about_refund) return settle_owed_refund(order, word);
       break;
+    case PaymentStatus::unapplied:
+      break;
   }
   return reject(Rejection::payment_settled);
 }
@@ -224,7 +218,8 @@ Order::Decision handle(const Order::State& order, const Order::EndHold& end, Tim
 }
 
 Order::Decision handle(const Order::State& order, const Order::LimitDeadline& limit, TimeMs) {
-  const bool follows_show = order.resale || (order.show && order.show->is_offer);
+  const bool follows_show = order.resale || (order.show && order.show->is_offer) ||
+                            (order.pay_later() && !order.pay_later()->by_staff);
   if (!follows_show || order.has_ended() || order.deadline <= limit.latest) return accept({});
   return accept({Order::DeadlineMoved{order.buyer, limit.latest}});
 }
@@ -285,6 +280,8 @@ template <class Command>
 Order::Decision handle(const Order::State& order, const Command& command, TimeMs now) {
   if constexpr (requires { decide_records(order, command, now); })
     return decide_records(order, command, now);
+  else if constexpr (requires { decide_later(order, command, now); })
+    return decide_later(order, command, now);
   else
     return decide_books(order, command, now);
 }
@@ -296,6 +293,12 @@ using Effects = std::vector<Order::Effect>;
 Order::Decision expire(const Order::State& order, TimeMs now) {
   if (order.status != Status::created || !is_expired(order, now)) return accept({});
   return accept({cancelled(order, Order::Reason::expired, now)});
+}
+
+Order::Decision remind_or_expire(const Order::State& order, TimeMs now) {
+  const auto due = reminder_to_pay_at(order);
+  if (is_expired(order, now) || !due || now < *due) return expire(order, now);
+  return accept({Order::BuyerReminded{order.buyer}});
 }
 
 Order::ChargeCard charge_again(const Order::State& order, const Order::Payment& payment) {
@@ -341,6 +344,10 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
   switch (name) {
     case ReminderName::expire:
       return expire(order, now);
+    case ReminderName::pay_later:
+      return remind_or_expire(order, now);
+    case ReminderName::erase_answers:
+      return erase_old_answers(order, now);
     case ReminderName::settle:
       return charge_card(order);
     case ReminderName::tell_ticket:
@@ -405,244 +412,17 @@ void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) 
   if (!e.returned.to_reseller && !e.is_undone) out.emplace_back(outcome_of_return(e.returned));
 }
 
-void set_off(const Order::State&, const Order::Placed&, Effects&) {}
-void set_off(const Order::State&, const Order::PaymentDeclined&, Effects&) {}
-void set_off(const Order::State&, const Order::Refunded&, Effects&) {}
-void set_off(const Order::State&, const Order::RefundRefused&, Effects&) {}
-void set_off(const Order::State&, const Order::IntentChanged&, Effects&) {}
-void set_off(const Order::State&, const Order::RefundChanged&, Effects&) {}
-void set_off(const Order::State&, const Order::DisputeChanged&, Effects&) {}
-void set_off(const Order::State&, const Order::TransferReversed&, Effects&) {}
-void set_off(const Order::State&, const Order::RecheckScheduled&, Effects&) {}
-void set_off(const Order::State&, const Order::TicketResold&, Effects&) {}
-void set_off(const Order::State&, const Order::CalledOff&, Effects&) {}
-void set_off(const Order::State&, const Order::DeadlineMoved&, Effects&) {}
-void set_off(const Order::State&, const Order::ShowChanged&, Effects&) {}
-void set_off(const Order::State&, const Order::BooksChanged&, Effects&) {}
-void set_off(const Order::State&, const Order::PaymentAdopted&, Effects&) {}
-void set_off(const Order::State&, const Order::SeatsMoved&, Effects&) {}
-void set_off(const Order::State&, const Order::MessageSent&, Effects&) {}
-void set_off(const Order::State&, const Order::ContactSet&, Effects&) {}
-void set_off(const Order::State&, const Order::ContactErased&, Effects&) {}
-void set_off(const Order::State&, const Order::GuestSet&, Effects&) {}
-void set_off(const Order::State&, const Order::Assigned&, Effects&) {}
-void set_off(const Order::State&, const Order::TermsAccepted&, Effects&) {}
-void set_off(const Order::State&, const Order::DocumentIssued&, Effects&) {}
-
-// ---- events
-
-Order::Payment& payment_of(Order::State& order, const PaymentId& id) {
-  const auto found = std::find_if(order.payments.begin(), order.payments.end(),
-                                  [&](const Order::Payment& payment) { return payment.id == id; });
-  INVARIANT(found != order.payments.end());
-  return *found;
-}
-
-void apply(Order::State& order, const Order::Placed& e) {
-  order.ticket = e.ticket;
-  order.buyer = e.buyer;
-  order.placed_at = e.at;
-  order.deadline = e.deadline;
-  order.show = e.show;
-  order.resale = e.resale;
-}
-
-void apply(Order::State& order, const Order::PaymentStarted& e) {
-  order.status = Status::awaiting_payment;
-  order.payments.push_back({e.payment, PaymentStatus::started, e.token, {}, e.at, {}, e.terms});
-  order.payments.back().books = e.books;
-}
-
-Order::State state_of_lost(const LostOrder& lost) {
-  Order::State order;
-  order.ticket = {lost.ticket, lost.title, lost.total, /*version=*/1};
-  order.buyer = lost.buyer;
-  order.status = Status::cancelled;
-  order.placed_at = order.deadline = order.ended_at = lost.paid_at;
-  order.is_lost = true;
-  return order;
-}
-
-void apply(Order::State& order, const Order::PaymentAdopted& e) {
-  if (e.lost && order.payments.empty()) order = state_of_lost(*e.lost);
-  Order::Payment adopted{e.payment, PaymentStatus::declined, {}, {}, e.at, {}, e.terms};
-  adopted.intent = {Intent::Phase::closed, e.intent};
-  adopted.books = e.books;
-  // A payment in flight stays the last one.
-  const bool is_in_flight = order.status == Status::awaiting_payment;
-  order.payments.insert(order.payments.end() - (is_in_flight ? 1 : 0), std::move(adopted));
-}
-
-void apply(Order::State& order, const Order::BooksChanged& e) {
-  payment_of(order, e.payment).books = e.books;
-}
-
-void apply(Order::State& order, const Order::PaymentDeclined& e) {
-  auto& payment = payment_of(order, e.payment);
-  // One that was written off has let go of the order already: that may have ended since.
-  if (payment.status == PaymentStatus::started) order.status = Status::created;
-  payment.status = PaymentStatus::declined;
-  payment.detail = e.reason;
-  payment.code = e.code;
-}
-
-void note_charge(Order::Payment& payment, const std::string& charge) {
-  payment.detail = charge;
-  payment.recheck_at = 0;
-  if (payment.terms.uses_intent) payment.intent = {Intent::Phase::closed, payment.intent.id};
-}
-
-void apply(Order::State& order, const Order::Paid& e) {
-  auto& payment = payment_of(order, e.payment);
-  payment.status = PaymentStatus::captured;
-  note_charge(payment, e.charge);
-  order.status = Status::complete;
-  order.ended_at = e.at;
-}
-
-void write_off(Order::Payment& payment, std::string_view words, std::string_view code) {
-  payment.status = PaymentStatus::written_off;
-  payment.detail = std::string{words};
-  payment.code = std::string{code};
-}
-
-void apply(Order::State& order, const Order::Cancelled& e) {
-  if (e.reason == Order::Reason::payment_unclear)
-    write_off(payment_of(order, payment_in_flight(order).id), Order::unclear_reason,
-              decline::payment_unclear);
-  order.status = Status::cancelled;
-  order.ended_at = e.at;
-}
-
-// The order's own status stays: this is about money that came for an attempt already settled.
-void apply(Order::State& order, const Order::RefundDue& e) {
-  auto& payment = payment_of(order, e.payment);
-  payment.status = PaymentStatus::refund_due;
-  note_charge(payment, e.charge);
-  payment.at = e.at;
-  // An adopted payment may have gone back already. As a debt, it first reads what is left.
-  const bool is_adopted = payment.books && payment.books->is_advanced;
-  if (payment.terms.uses_intent && !is_adopted)
-    payment.refunds.push_back({.id = RefundId{payment.id.bytes()},
-                               .origin = Refund::Origin::automatic,
-                               .amount = order.total(),
-                               .reverses_transfer = !payment.terms.destination.empty(),
-                               .at = e.at});
-}
-
-void apply(Order::State& order, const Order::Refunded& e) {
-  payment_of(order, e.payment).status = PaymentStatus::refunded;
-}
-
-// `detail` stays the charge: that is what the operator has to look for.
-void apply(Order::State& order, const Order::RefundRefused& e) {
-  payment_of(order, e.payment).status = PaymentStatus::refund_refused;
-}
-
-// What the other verdicts come to is in the event behind this one.
-void apply(Order::State& order, const Order::OperatorSettled& e) {
-  if (e.verdict != Order::Verdict::not_charged) return;
-  write_off(payment_of(order, e.payment), Order::written_off_reason, decline::payment_not_charged);
-  order.status = Status::created;
-}
-
-void apply(Order::State& order, const Order::IntentChanged& e) {
-  payment_of(order, e.payment).intent = e.intent;
-}
-
-template <class Record, class IsSame>
-void replace_or_add(std::vector<Record>& records, const Record& record, IsSame is_same) {
-  const auto found = std::find_if(records.begin(), records.end(), is_same);
-  if (found == records.end()) return records.push_back(record);
-  *found = record;
-}
-
-void apply(Order::State& order, const Order::RefundChanged& e) {
-  auto& refunds = payment_of(order, e.payment).refunds;
-  // A debt may be refused any number of times, so only its latest refusal is kept.
-  if (e.refund.attempt.value_or(0) != 0)
-    std::erase_if(refunds, [&](const Refund& old) {
-      return old.is_refused() && old.attempt.value_or(0) != 0 && *old.attempt < *e.refund.attempt;
-    });
-  replace_or_add(refunds, e.refund, [&](const Refund& old) {
-    if (e.refund.id != RefundId{}) return old.id == e.refund.id;
-    return !old.reference.empty() && old.reference == e.refund.reference;
-  });
-}
-
-void apply(Order::State& order, const Order::DisputeChanged& e) {
-  replace_or_add(payment_of(order, e.payment).disputes, e.dispute,
-                 [&](const Dispute& old) { return old.reference == e.dispute.reference; });
-}
-
-void apply(Order::State& order, const Order::TransferReversed& e) {
-  payment_of(order, e.payment).reversed = e.reversed;
-}
-
-void apply(Order::State& order, const Order::TicketReturned& e) {
-  const auto is_same = [&](const TicketReturn& old) { return old.ticket == e.returned.ticket; };
-  if (e.is_undone)
-    std::erase_if(order.returns, is_same);
-  else
-    replace_or_add(order.returns, e.returned, is_same);
-}
-
-void apply(Order::State& order, const Order::RecheckScheduled& e) {
-  payment_of(order, e.payment).recheck_at = e.due;
-}
-
-void apply(Order::State& order, const Order::TicketResold& e) {
-  replace_or_add(order.resold, e.resale,
-                 [&](const TicketResale& old) { return old.to == e.resale.to; });
-}
-
-void apply(Order::State& order, const Order::CalledOff&) { order.is_called_off = true; }
-
-void apply(Order::State& order, const Order::DeadlineMoved& e) { order.deadline = e.deadline; }
-
-void apply(Order::State& order, const Order::ShowChanged& e) {
-  if (!order.told || order.told->changed_at != e.changed_at)
-    order.told = Order::ToldOfChange{e.changed_at, {}};
-  order.told->holders.push_back(e.holder);
-}
-
 template <class Event>
-void apply(Order::State& order, const Event& e) {
-  apply_record(order, e);
-}
-
-void post(Order::State& order, const Entry& entry) {
-  Order::Payment& payment = payment_of(order, entry.source.value().payment);
-  Balances balances{entry.postings};
-  if (payment.balances) balances.add(*payment.balances);
-  payment.balances = balances.postings();
-}
-
-// Applies the event, and gives it the entry that makes the balances follow (O9).
-template <class Event>
-void apply_and_post(Order::State& order, Event& event, TimeMs now) {
-  if constexpr (requires { event.entry; }) {
-    const std::int64_t tickets = tickets_sold(order);
-    apply(order, event);
-    const Order::Payment* payment = order.captured_payment();
-    if constexpr (requires { event.payment; }) payment = order.find_payment(event.payment);
-    event.entry = payment ? entry_for(order, *payment, tickets, now) : std::nullopt;
-    // A refund that fails may leave the same amount owed. Only events with an entry are published.
-    if constexpr (std::is_same_v<Event, Order::RefundChanged>)
-      if (!event.entry && payment && payment->balances &&
-          event.refund.status == Refund::Status::failed)
-        event.entry = empty_entry(order, *payment, now);
-    if (event.entry) post(order, *event.entry);
-  } else {
-    apply(order, event);
-  }
-}
+void set_off(const Order::State&, const Event&, Effects&) {}
 
 // When the payment wants the reminder, if it does.
 std::optional<TimeMs> due_for(const Order::State& order, const Order::Payment& payment,
                               ReminderName kind) {
   if (kind == ReminderName::recheck)
     return payment.recheck_at == 0 ? std::nullopt : std::optional{payment.recheck_at};
+  const bool is_reading = kind == ReminderName::poll || kind == ReminderName::refund;
+  if (only_awaits_funds(order, payment) && (is_reading || kind == ReminderName::await_funds))
+    return is_reading ? std::nullopt : std::optional{payment.refunds.back().at};
   const bool is_polled = payment.is_challenged() ||
                          has_refund_in(payment, Refund::Status::pending) ||
                          (payment.status == PaymentStatus::declined && payment.has_open_intent());
@@ -664,6 +444,14 @@ std::optional<TimeMs> earliest(const Order::State& order, ReminderName kind) {
 
 }  // namespace
 
+const Order::Payment& payment_in_flight(const Order::State& order) {
+  const auto started = std::find_if(
+      order.payments.begin(), order.payments.end(),
+      [](const Order::Payment& payment) { return payment.status == PaymentStatus::started; });
+  INVARIANT(started != order.payments.end());
+  return *started;
+}
+
 bool Order::Payment::has_charge() const {
   switch (status) {
     case PaymentStatus::started:
@@ -674,6 +462,7 @@ bool Order::Payment::has_charge() const {
     case PaymentStatus::refund_due:
     case PaymentStatus::refunded:
     case PaymentStatus::refund_refused:
+    case PaymentStatus::unapplied:
       break;
   }
   return true;
@@ -719,7 +508,7 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   State after = *state;
   const auto take = [&](Event& event) {
     std::visit([&](const auto& e) { set_off(*state, e, decided->effects); }, event);
-    std::visit([&](auto& e) { apply_and_post(after, e, now); }, event);
+    apply_and_post(after, event, now);
   };
   for (auto& event : decided->events) take(event);
   if (!decided->events.empty())
@@ -740,24 +529,21 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   return decided;
 }
 
-Order::State Order::evolve(const State* state, const Event& event) {
-  State next = state ? *state : State{};
-  std::visit([&](const auto& e) { apply(next, e); }, event);
-  if (const Entry* entry = entry_in(event)) post(next, *entry);
-  return next;
-}
-
 std::vector<Reminder> Order::reminders(const State& state) {
   std::vector<Reminder> wanted;
   switch (state.status) {
     case Status::created:
-      wanted.push_back({ReminderName::expire, state.deadline});
+      if (state.pay_later())  // `expire` comes early if the clock is set back
+        wanted.push_back(
+            {ReminderName::pay_later, reminder_to_pay_at(state).value_or(state.deadline)});
+      else
+        wanted.push_back({ReminderName::expire, state.deadline});
       break;
     case Status::awaiting_payment:
       if (state.challenged_payment())
         wanted.push_back({ReminderName::expire, state.hold_until()});
       else
-        wanted.push_back({ReminderName::settle, usher::payment_in_flight(state).at});
+        wanted.push_back({ReminderName::settle, payment_in_flight(state).at});
       break;
     case Status::complete:
     case Status::cancelled:
@@ -766,12 +552,14 @@ std::vector<Reminder> Order::reminders(const State& state) {
   }
   // A refund that was refused has nothing more to set off, but it is still owed: its reminder keeps
   // it in the operator's list.
-  for (const auto name :
-       {ReminderName::refund, ReminderName::look_up, ReminderName::poll, ReminderName::recheck})
+  for (const auto name : {ReminderName::refund, ReminderName::look_up, ReminderName::poll,
+                          ReminderName::recheck, ReminderName::await_funds})
     if (const auto since = earliest(state, name)) wanted.push_back({name, *since});
   if (const Payment* paid = state.captured_payment(); paid && paid->books && paid->books->clear_at)
     wanted.push_back({ReminderName::clear, *paid->books->clear_at});
   if (const auto due = state.release_at()) wanted.push_back({ReminderName::release, *due});
+  if (const auto due = state.answers ? state.answers->erase_at() : std::nullopt)
+    wanted.push_back({ReminderName::erase_answers, *due});
   if (const auto unchecked = unchecked_handbacks(state); !unchecked.empty())
     wanted.push_back({ReminderName::check_holders, unchecked.front().at});
   return wanted;

@@ -364,11 +364,19 @@ Order::Decision decide_books(const Order::State& order, const Order::NoteHolder&
 
 Order::Decision decide_books(const Order::State& order, const Order::FollowShowEnd& show,
                              TimeMs now) {
-  return book_rules::edit_books_of_sale(order, now, [&](Books& books) {
+  auto decided = book_rules::edit_books_of_sale(order, now, [&](Books& books) {
     // It never moves earlier, because then a seller could release the proceeds.
     if (books.hold && !books.hold->is_released)
       books.hold->show_ends_at = std::max(books.hold->show_ends_at, show.ends_at);
   });
+  if (order.pay_later() && !order.has_ended() && order.deadline > show.ends_at)
+    decided->events.emplace_back(Order::DeadlineMoved{order.buyer, show.ends_at});
+  if (order.answers && order.answers->erase_at() && order.answers->show_ends_at != show.ends_at) {
+    Answers answers = *order.answers;
+    answers.show_ends_at = show.ends_at;
+    decided->events.emplace_back(Order::AnswersSet{order.buyer, std::move(answers)});
+  }
+  return decided;
 }
 
 Order::Decision decide_books(const Order::State& order, const Order::FinishClearing&, TimeMs now) {

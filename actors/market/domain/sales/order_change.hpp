@@ -58,6 +58,23 @@ class OrderChange {
           .buyer = order.buyer};
 }
 
+// O2: there is exactly one while the order awaits payment.
+[[nodiscard]] const Order::Payment& payment_in_flight(const Order::State& order);
+
+// ---- order_events.cpp
+
+[[nodiscard]] Order::State state_of_lost(const LostOrder& lost);
+// Applies the event, and gives it the entry that makes the balances follow (O9).
+void apply_and_post(Order::State& order, Order::Event& event, TimeMs now);
+
+// ---- order_pay_later.cpp
+
+Order::Decision decide_later(const Order::State&, const Order::RecordReceipt&, TimeMs);
+Order::Decision decide_later(const Order::State&, const Order::RecordPayback&, TimeMs);
+Order::Decision decide_later(const Order::State&, const Order::MoveDeadline&, TimeMs);
+// When its buyer is reminded to pay, if that is still to come.
+[[nodiscard]] std::optional<TimeMs> reminder_to_pay_at(const Order::State& order);
+
 // ---- order_intents.cpp
 
 // The write that the payment's intent needs next, if any.
@@ -78,6 +95,8 @@ void take_back_tickets(OrderChange& change, bool relists = false);
 // Whether amounts that name no ticket have returned the whole payment.
 [[nodiscard]] bool ends_all_tickets(const Order::State& order, const Order::Payment& payment);
 [[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
+// All that it owes is in refunds that wait for the shop's balance at the gateway.
+[[nodiscard]] bool only_awaits_funds(const Order::State& order, const Order::Payment& payment);
 // The other refunds to note, the refunds to create and the transfer to reverse, in this order.
 [[nodiscard]] std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
                                                             const Order::Payment& payment);
@@ -150,6 +169,11 @@ Order::Decision decide_records(const Order::State&, const Order::NoteDocument&, 
 Order::Decision decide_records(const Order::State&, const Order::SetGuest&, TimeMs);
 Order::Decision decide_records(const Order::State&, const Order::Assign&, TimeMs);
 Order::Decision decide_records(const Order::State&, const Order::AcceptTerms&, TimeMs);
+Order::Decision decide_records(const Order::State&, const Order::SetAnswers&, TimeMs);
+// Erases the answers if their time is over, and keeps the contact.
+[[nodiscard]] Order::Decision erase_old_answers(const Order::State& order, TimeMs now);
+void apply_record(Order::State&, const Order::AnswersSet&);
+void apply_record(Order::State&, const Order::NewInvoiceRequested&);
 void apply_record(Order::State&, const Order::SeatsMoved&);
 void apply_record(Order::State&, const Order::MessageSent&);
 void apply_record(Order::State&, const Order::ContactSet&);

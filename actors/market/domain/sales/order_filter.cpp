@@ -22,7 +22,7 @@ OrderStanding standing_of(const Order::State& order) {
 }
 
 bool OrderFilter::accepts(const Order::State& order) const {
-  const auto sold_by = order.counter() != nullptr ? SalesChannel::box_office : SalesChannel::online;
+  const auto sold_by = order.is_from_box_office() ? SalesChannel::box_office : SalesChannel::online;
   return order.status == Order::Status::complete && order.placed_at >= from &&
          order.placed_at < until && (!show || order.show_id() == show) &&
          (!channel || channel == sold_by) && (!standing || standing == standing_of(order));

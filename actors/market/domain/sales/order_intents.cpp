@@ -34,8 +34,8 @@ bool awaits_confirmation(const Order::Payment& payment) {
 }
 
 void start_challenge(OrderChange& change, const IntentReport& report) {
-  const TimeMs hold_until =
-      std::max(change.order().deadline, change.now() + change.payment().terms.challenge_ms);
+  const TimeMs hold_until = std::max(change.order().pay_later() ? 0 : change.order().deadline,
+                                     change.now() + change.payment().terms.challenge_ms);
   change.record<Order::IntentChanged>(
       Intent{Intent::Phase::challenged, report.id, report.client_secret, hold_until});
 }

@@ -19,6 +19,7 @@ OrderNumber OrderNumber::of(const OrderId& order) {
 std::optional<OrderNumber> OrderNumber::parse(std::string_view text) {
   std::uint64_t value = 0;
   std::size_t digits = 0;
+  if (text.size() > 4 && (text.starts_with("RF") || text.starts_with("rf"))) text.remove_prefix(4);
   while (!text.empty()) {
     std::size_t length = 1;
     if (text.starts_with("\u00a0")) {

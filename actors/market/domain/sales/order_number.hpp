@@ -21,7 +21,7 @@ struct OrderNumber {
   bool operator==(const OrderNumber&) const = default;
 
   [[nodiscard]] static OrderNumber of(const OrderId& order);
-  // Accepts ten digits. Spaces, dashes, dots and "#" are ignored.
+  // Accepts ten digits, also as a payment reference. Spaces, dashes, dots and "#" are ignored.
   [[nodiscard]] static std::optional<OrderNumber> parse(std::string_view text);
   [[nodiscard]] std::string text() const;
 };

@@ -2,15 +2,20 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "actors/market/domain/extras.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/pricing.hpp"
+#include "actors/market/domain/sales/bank_account.hpp"
+#include "actors/market/domain/sales/payment.hpp"
 #include "base/phrase.hpp"
 
 namespace usher {
 
+// One line of an order for a show: a ticket, or one unit of an extra.
 struct OrderedSeat {
   TicketId ticket;
   Money price;  // what the buyer pays
@@ -20,6 +25,7 @@ struct OrderedSeat {
   std::string number = {};
   std::uint64_t capacity = 0;             // of its quota when it was ordered, for `verify`
   AddedField<PriceParts, 13> parts = {};  // unless all are zero
+  AddedField<ExtraTerms, 14> extra = {};
   bool operator==(const OrderedSeat&) const = default;
 };
 
@@ -44,18 +50,38 @@ struct OrderCounting {
   bool operator==(const OrderCounting&) const = default;
 };
 
+// The order has a long deadline, and can be paid by card, at the box office or by bank transfer.
+struct PayLater {
+  bool by_staff = false;
+  bool wants_invoice = false;            // before it is paid
+  PaymentMode mode = PaymentMode::live;  // of the shop when it was placed
+  std::optional<BankAccount> bank = {};  // the seller's at that time
+  bool operator==(const PayLater&) const = default;
+};
+
 struct OrderedShow {
   ShowId id;
   UserId seller;
-  std::vector<OrderedSeat> seats = {};
-  std::uint64_t limit_per_buyer = 0;  // when it was ordered, for `verify`; 0: none
-  bool is_offer = false;              // placed for a buyer on the waiting list
+  std::vector<OrderedSeat> seats = {};  // the tickets, and then the extras
+  std::uint64_t limit_per_buyer = 0;    // when it was ordered, for `verify`; 0: none
+  bool is_offer = false;                // placed for a buyer on the waiting list
   AddedField<std::uint64_t, 13> tax_rate = {};
   AddedField<UsedCode, 13> code = {};
   AddedField<OrderCounting, 14> counting = {};
+  AddedField<PayLater, 14> pay_later = {};
+  AddedField<bool, 14> asks_for_address = {};  // true or empty: its invoice should name the buyer
   bool operator==(const OrderedShow&) const = default;
 
-  // Rounds the tax once, for the total, and spreads it over the seats.
+  [[nodiscard]] std::span<const OrderedSeat> tickets() const;
+  [[nodiscard]] std::span<const OrderedSeat> extras() const {
+    return std::span{seats}.subspan(tickets().size());
+  }
+  // nullopt for a donation, and if the show has no tax.
+  [[nodiscard]] std::optional<std::uint64_t> tax_rate_of(const OrderedSeat& line) const {
+    return line.extra ? line.extra->tax_rate : tax_rate.as_optional();
+  }
+
+  // Rounds the tax once for each rate, and spreads it over its lines. `rate` is that of tickets.
   void add_tax(std::uint64_t rate);
   // The same for prices that do not include it. Equal seats may then differ by a minor unit.
   void add_tax_on_top(std::uint64_t rate);
@@ -86,7 +112,8 @@ struct AcceptedTerms {
 struct OrderedResale {
   UserId seller;  // the original one
   UserId reseller;
-  bool by_payout = false;  // otherwise the seller is paid, and the reseller is refunded
+  bool by_payout = false;          // otherwise the seller is paid, and the reseller is refunded
+  AddedField<Money, 14> fee = {};  // see TicketResale
   bool operator==(const OrderedResale&) const = default;
 };
 
@@ -119,7 +146,11 @@ struct TicketResale {
   bool by_payout = false;
   TimeMs at = 0;
   AddedField<bool, 13> is_undone = {};  // true or empty: the ticket has come back
+  AddedField<Money, 14> fee = {};       // the seller keeps it from the reseller's refund
   bool operator==(const TicketResale&) const = default;
+
+  // What goes back to a buyer who paid so much for the ticket.
+  [[nodiscard]] Money refund_of(Money paid) const;
 };
 
 }  // namespace usher

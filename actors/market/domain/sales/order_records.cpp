@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/market/domain/permission.hpp"
+#include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 
 namespace usher {
@@ -42,8 +43,9 @@ Order::Decision decide_records(const Order::State& order, const Order::SendMessa
 // A reseller who is paid by payout issues no invoice, and is not told who bought.
 Order::Decision decide_records(const Order::State& order, const Order::SetContact& set,
                                TimeMs now) {
+  if (set.contact == Contact{} && (order.contact || order.answers))
+    return record_rules::recording({Order::ContactErased{order.buyer}});
   if (set.contact == order.contact.value_or(Contact{})) return record_rules::recording({});
-  if (set.contact == Contact{}) return record_rules::recording({Order::ContactErased{order.buyer}});
   if (!order.show || (order.resale && order.resale->by_payout) ||
       (!set.contact.email.empty() && !order_of_guest(order.buyer)) ||
       order.contact_changes.value_or(0) >= Order::contact_changes_max)
@@ -54,6 +56,27 @@ Order::Decision decide_records(const Order::State& order, const Order::SetContac
     events.emplace_back(
         Order::GuestSet{order.buyer, record_rules::with_new_link(*order.guest, now)});
   }
+  if (const Document* invoice = latest_invoice(order); invoice && set.may_reissue &&
+                                                       !order.needs_new_invoice &&
+                                                       is_misaddressed(*invoice, set.contact))
+    events.emplace_back(Order::NewInvoiceRequested{order.buyer});
+  return record_rules::recording(std::move(events));
+}
+
+Order::Decision decide_records(const Order::State& order, const Order::SetAnswers& set, TimeMs) {
+  if (set.answers.given == order.answers.value_or(Answers{}).given)
+    return record_rules::recording({});
+  if (order.answer_changes.value_or(0) >= Order::answer_changes_max)
+    return reject(Rejection::contact_not_changeable);
+  return record_rules::recording({Order::AnswersSet{order.buyer, set.answers}});
+}
+
+Order::Decision erase_old_answers(const Order::State& order, TimeMs now) {
+  const auto due = order.answers ? order.answers->erase_at() : std::nullopt;
+  if (!due || now < *due) return record_rules::recording({});
+  std::vector<Order::Event> events{Order::ContactErased{order.buyer}};
+  if (order.contact)
+    events.emplace_back(Order::ContactSet{order.buyer, order.show.value().seller, *order.contact});
   return record_rules::recording(std::move(events));
 }
 
@@ -88,9 +111,17 @@ Order::Decision decide_records(const Order::State& order, const Order::AcceptTer
 
 Order::Decision decide_records(const Order::State& order, const Order::NoteDocument& note, TimeMs) {
   const std::size_t known = order.documents ? order.documents->size() : 0;
-  if (note.document.index != known || order.status != Order::Status::complete)
+  const bool is_paid = order.status == Order::Status::complete;
+  if (note.document.index != known || !(is_paid || note.document.due))
     return record_rules::recording({});
-  return record_rules::recording({Order::DocumentIssued{order.buyer, note.document}});
+  Order::DocumentIssued issued{order.buyer, note.document};
+  if (!is_paid) issued.is_unpaid = true;
+  std::vector<Order::Event> events{std::move(issued)};
+  // The address may have changed since the invoice was drafted.
+  if (note.may_reissue && note.document.is_invoice() && order.contact &&
+      is_misaddressed(note.document, *order.contact))
+    events.emplace_back(Order::NewInvoiceRequested{order.buyer});
+  return record_rules::recording(std::move(events));
 }
 
 void apply_record(Order::State& order, const Order::SeatsMoved& event) {
@@ -115,10 +146,23 @@ void apply_record(Order::State& order, const Order::ContactSet& event) {
   order.contact_changes = order.contact_changes.value_or(0) + 1;
 }
 
-void apply_record(Order::State& order, const Order::ContactErased&) { order.contact.reset(); }
+void apply_record(Order::State& order, const Order::ContactErased&) {
+  order.contact.reset();
+  order.answers.reset();
+}
+
+void apply_record(Order::State& order, const Order::AnswersSet& event) {
+  order.answers = event.answers;
+  order.answer_changes = order.answer_changes.value_or(0) + 1;
+}
+
+void apply_record(Order::State& order, const Order::NewInvoiceRequested&) {
+  order.needs_new_invoice = true;
+}
 
 void apply_record(Order::State& order, const Order::DocumentIssued& event) {
   record_rules::append(order.documents, event.document);
+  if (event.document.is_replacement) order.needs_new_invoice.reset();
 }
 
 void apply_record(Order::State& order, const Order::GuestSet& event) { order.guest = event.guest; }

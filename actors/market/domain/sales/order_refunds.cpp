@@ -58,7 +58,9 @@ void observe_refund(OrderChange& change, const RefundReport& report, bool has_en
   });
   if (known == refunds.end() && refunds.size() >= reported_records_max) return;
   Refund refund = known == refunds.end() ? unknown_refund(change, report) : *known;
-  if (!refund.reference.empty() && report.status <= refund.status) return;
+  const bool has_new_cause =
+      report.status == refund.status && report.awaits_funds != refund.awaits_funds;
+  if (!refund.reference.empty() && report.status <= refund.status && !has_new_cause) return;
   const bool has_come_back = refund.status == Refund::Status::succeeded;
   if (has_come_back) record_amount_of_verdict(change);
   refund.awaits_cover.reset();
@@ -69,6 +71,7 @@ void observe_refund(OrderChange& change, const RefundReport& report, bool has_en
   if (has_ended_sale) refund.has_ended_sale = true;
   refund.status = report.status;
   refund.failure = report.failure;
+  refund.awaits_funds = report.awaits_funds;
   change.record<Order::RefundChanged>(std::move(refund));
 }
 
@@ -317,6 +320,19 @@ bool reaches_resold_prices(const OrderChange& change, const Refund& refund) {
          promised.minor > change.order().total().minor - resold.minor;
 }
 
+// A buyer who returns the last ticket has no use for the extras. A donation stays.
+Order::RequestRefund with_leftover_extras(const Order::State& order, Order::RequestRefund request) {
+  if (!request.by_holder || !request.return_fee || !order.show) return request;
+  const auto is_gone = [&](const OrderedSeat& seat) {
+    return names_ticket(request.tickets, seat.ticket) || order.find_return(seat.ticket) ||
+           is_promised(*order.captured_payment(), seat.ticket);
+  };
+  if (!std::ranges::all_of(order.show->tickets(), is_gone)) return request;
+  for (const OrderedSeat& line : order.show->extras())
+    if (!line.extra.value().is_donation) request.tickets.push_back(line.ticket);
+  return request;
+}
+
 // Sets the refund's tickets and amount. It also pays what earlier refunds have left owed.
 // Returns the price of the requested tickets.
 Money choose_tickets(const Order::State& order, const Order::Payment& payment,
@@ -374,7 +390,8 @@ std::optional<Rejection> return_for_fee(Money fee, const Order::State& order, Mo
       refund.amount < prices)
     return Rejection::not_returnable;
   for (const LineItem& item : order.items())
-    if (refund.names(item.ticket)) refund.amount.minor -= std::min(fee, item.price).minor;
+    if (refund.names(item.ticket) && !order.is_extra(item.ticket))
+      refund.amount.minor -= std::min(fee, item.price).minor;
   if (refund.amount < prices) refund.kept = Money{prices.minor - refund.amount.minor};
   refund.origin = Refund::Origin::seller;
   refund.by_buyer = true;
@@ -462,6 +479,16 @@ bool has_refund_in(const Order::Payment& payment, Refund::Status status) {
                      [&](const Refund& refund) { return refund.status == status; });
 }
 
+bool only_awaits_funds(const Order::State& order, const Order::Payment& payment) {
+  const auto waits = [](const Refund& each) { return each.awaits_funds.has_value(); };
+  const auto is_done_or_waits = [&](const Refund& each) {
+    return each.status > Refund::Status::pending || waits(each);
+  };
+  return std::ranges::any_of(payment.refunds, waits) &&
+         std::ranges::all_of(payment.refunds, is_done_or_waits) &&
+         unsent_debt(order, payment) == Money{} && refund_writes(order, payment).empty();
+}
+
 std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
                                               const Order::Payment& payment) {
   std::vector<Order::GatewayCall> calls;
@@ -518,7 +545,8 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
       return reject(Rejection::refund_too_large);
     refund.amount = *request.amount;
   } else {
-    const Money prices = choose_tickets(order, *payment, request, refund);
+    const Money prices =
+        choose_tickets(order, *payment, with_leftover_extras(order, request), refund);
     const bool is_return = request.by_holder && prices != Money{};
     if ((request.by_holder && request.tickets.empty()) || (is_return && !request.return_fee))
       return reject(Rejection::not_owner);
@@ -555,9 +583,8 @@ Order::Decision note_resale(const Order::State& order, const TicketResale& resal
                   [&](const TicketResale& known) { return known.to == resale.to; }))
     return change.finish();
   change.record(Order::Event{Order::TicketResold{order.buyer, resale}});
-  const Money amount = resale.by_payout
-                           ? Money{}
-                           : std::min({resale.price, item->price, refundable(order, *payment)});
+  if (payment->counter()) return change.finish();  // it is owed until staff pay it out
+  const Money amount = std::min(resale.refund_of(item->price), refundable(order, *payment));
   const bool is_repaid = is_covered(*payment, resale.ticket) || order.find_return(resale.ticket);
   if (amount != Money{} && !is_repaid)
     record_refund(change, {.id = RefundId{resale.to.bytes()},

@@ -1,5 +1,6 @@
 // Orders for shows, and tickets that are sold on.
 #include <algorithm>
+#include <map>
 
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -22,35 +23,66 @@ Phrase seat_phrase(const OrderedSeat& seat) {
 
 std::string_view name_of(Tender tender) {
   if (tender == Tender::cash) return "cash";
+  if (tender == Tender::transfer) return "transfer";
   return tender == Tender::terminal ? "terminal" : "complimentary";
+}
+
+std::span<const OrderedSeat> OrderedShow::tickets() const {
+  return {seats.begin(), std::ranges::find_if(seats, [](const OrderedSeat& each) {
+            return each.extra.has_value();
+          })};
 }
 
 void OrderedShow::add_tax(std::uint64_t rate) {
   tax_rate = rate;
-  std::vector<Money> prices;
-  Money total;
-  for (const OrderedSeat& seat : seats) total.minor += prices.emplace_back(seat.price).minor;
-  const std::vector<Money> taxes = spread(tax_in(total, rate), prices);
-  for (std::size_t i = 0; i < seats.size(); ++i) {
-    PriceParts parts = seats[i].parts.value_or(PriceParts{});
-    parts.tax = taxes[i];
-    if (parts != PriceParts{}) seats[i].parts = parts;
+  std::map<std::uint64_t, std::vector<OrderedSeat*>> by_rate;
+  for (OrderedSeat& seat : seats)
+    if (const auto own = tax_rate_of(seat)) by_rate[*own].push_back(&seat);
+  for (const auto& [each, lines] : by_rate) {
+    std::vector<Money> prices;
+    Money total;
+    for (const OrderedSeat* line : lines) total.minor += prices.emplace_back(line->price).minor;
+    const std::vector<Money> taxes = spread(tax_in(total, each), prices);
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      PriceParts parts = lines[i]->parts.value_or(PriceParts{});
+      parts.tax = taxes[i];
+      if (parts != PriceParts{}) lines[i]->parts = parts;
+    }
   }
 }
 
 void OrderedShow::add_tax_on_top(std::uint64_t rate) {
   tax_rate = rate;
-  std::int64_t net = 0;
-  std::int64_t tax = 0;
+  std::map<std::uint64_t, std::int64_t> nets;
   for (OrderedSeat& seat : seats) {
-    net += seat.price.minor;
+    const std::uint64_t own = tax_rate_of(seat).value_or(0);
+    const auto tax_so_far = [&] {
+      return rounded_share(nets[own], static_cast<std::int64_t>(own), whole_tax_rate);
+    };
+    const std::int64_t before = tax_so_far();
+    nets[own] += seat.price.minor;
     PriceParts parts = seat.parts.value_or(PriceParts{});
-    parts.tax.minor = rounded_share(net, static_cast<std::int64_t>(rate), whole_tax_rate) - tax;
-    tax += parts.tax.minor;
+    parts.tax.minor = tax_so_far() - before;
     seat.price.minor += parts.tax.minor;
     parts.fee = std::min(parts.fee, seat.price);
     if (parts != PriceParts{}) seat.parts = parts;
   }
+}
+
+Money TicketResale::refund_of(Money paid) const {
+  if (by_payout) return {};
+  return {std::max<std::int64_t>(0, std::min(price, paid).minor - fee.value_or(Money{}).minor)};
+}
+
+std::size_t Order::State::returned_tickets() const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      returns, [this](const TicketReturn& each) { return !is_extra(each.ticket); }));
+}
+
+std::optional<std::size_t> Order::State::position_of(const TicketId& line) const {
+  for (std::size_t i = 0; i < lines(); ++i)
+    if ((show ? show->seats[i].ticket : ticket.id) == line) return i;
+  return std::nullopt;
 }
 
 std::vector<LineItem> Order::State::items() const {

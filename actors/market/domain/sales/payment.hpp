@@ -88,6 +88,8 @@ struct Refund {
   AddedField<bool, 13> has_ended_sale = {};
   AddedField<Money, 14> kept = {};     // of the prices of `tickets`; it stays with the payee
   AddedField<bool, 14> by_buyer = {};  // true or empty: a return, which the seller's terms allow
+  // True or empty. It is pending until the shop's balance at the gateway covers it.
+  AddedField<bool, 14> awaits_funds = {};
   bool operator==(const Refund&) const = default;
 
   [[nodiscard]] bool is_accepted() const {
@@ -195,6 +197,7 @@ struct RefundReport {
   // When it was made and when it failed, by the gateway's clock, as far as that is known.
   AddedField<TimeMs, 13> at = {};
   AddedField<TimeMs, 13> failed_at = {};
+  AddedField<bool, 14> awaits_funds = {};  // see Refund
   bool operator==(const RefundReport&) const = default;
 
   [[nodiscard]] bool is_failed_dashboard_refund() const {

@@ -68,7 +68,7 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
   if (is_promised(payment, line.ticket) || is_forfeited(order, line.ticket))
     return line.price.minor - kept_from_refund(order, line.ticket).minor;
   if (const TicketResale* resale = order.find_resale(line.ticket))
-    return resale->by_payout ? 0 : std::min(resale->price, line.price).minor;
+    return resale->refund_of(line.price).minor;
   const TicketReturn* returned = order.find_return(line.ticket);
   if (returned && returned->void_reason) return 0;
   if (is_paid_as_debt(payment, line.ticket)) return line.price.minor;
@@ -154,6 +154,10 @@ std::int64_t paid_directly(const Order::State& order, const Payment& payment,
   return order.total().minor - reversed - fee_left(order, payment, reversed);
 }
 
+std::optional<Money> unapplied_amount(const Payment& payment) {
+  return payment.books ? payment.books->unapplied.as_optional() : std::nullopt;
+}
+
 std::int64_t credited_of(const Payment& payment) {
   return payment.books ? payment.books->credited.minor : 0;
 }
@@ -180,6 +184,12 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
   using enum LedgerAccount;
   Balances position;
   if (!payment.has_charge()) return position;
+  if (const auto amount = position_rules::unapplied_amount(payment)) {
+    position.add(counter_sales, amount->minor);
+    position.add(counter_refunds, -accepted_refunds(payment).minor);
+    position.add(counter_owed, -unsent_debt(order, payment).minor);
+    return position;
+  }
   const auto money = position_rules::division_of(order, payment);
   if (payment.counter()) {
     position.add(counter_sales, order.total().minor);
@@ -243,7 +253,7 @@ Entry opening_entry(const Order::State& order, const Order::Payment& payment) {
 
 std::int64_t tickets_sold(const Order::State& order) {
   if (order.status != Order::Status::complete) return 0;
-  std::size_t gone = order.returns.size();
+  std::size_t gone = order.returned_tickets();
   for (const TicketResale& resale : order.resold)
     if (!resale.by_payout && !order.find_return(resale.ticket)) ++gone;
   return static_cast<std::int64_t>(order.places() - gone);
@@ -280,7 +290,8 @@ Money kept_from_refund(const Order::State& order, const TicketId& ticket) {
   std::size_t position = 0;
   for (const LineItem& line : order.items()) {
     if (line.ticket == ticket) position = prices.size();
-    prices.push_back(refund->names(line.ticket) ? line.price : Money{});
+    const bool bears_fee = !refund->by_buyer || !order.is_extra(line.ticket);
+    prices.push_back(refund->names(line.ticket) && bears_fee ? line.price : Money{});
   }
   return std::min(spread(*refund->kept, prices)[position], prices[position]);
 }
@@ -305,6 +316,8 @@ Money promised_refunds(const Order::State& order, const Order::Payment& payment)
 
 Money unsent_debt(const Order::State& order, const Order::Payment& payment) {
   if (!payment.has_charge()) return {};
+  if (const auto amount = position_rules::unapplied_amount(payment))
+    return {amount->minor - accepted_refunds(payment).minor};
   const auto gone = position_rules::returns_of(order, payment);
   return {
       std::max<std::int64_t>(0, position_rules::debt_of(order, payment, gone) - gone.under_way)};
@@ -423,7 +436,7 @@ Money share_at_risk(const Order::State& order, const Order::Payment& payment) {
 std::vector<Money> shortfalls_of(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   const std::int64_t unasked = payment ? position_rules::returns_of(order, *payment).unasked() : 0;
-  if (unasked == 0) return std::vector<Money>(order.places());
+  if (unasked == 0) return std::vector<Money>(order.lines());
   std::vector<Money> prices;
   std::int64_t whole = 0;
   for (const LineItem& line : order.items()) {

@@ -20,7 +20,7 @@ Order::Placed placed_by(const TicketId& ticket, const Ticket::ResaleReserved& re
       .buyer = reserved.buyer,
       .at = reserved.at,
       .deadline = reserved.deadline,
-      .resale = OrderedResale{listing.owner, reserved.reseller, reserved.by_payout},
+      .resale = OrderedResale{listing.owner, reserved.reseller, reserved.by_payout, reserved.fee},
   };
   if (listing.show) {
     const Ticket::Seat& seat = reserved.seat;

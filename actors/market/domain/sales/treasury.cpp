@@ -22,10 +22,18 @@ std::optional<Treasury::Event> change_costs(const Treasury::State& state,
   if (is_new && state.costs.size() >= Treasury::days_max && costs.day <= state.costs.front().day)
     return std::nullopt;
   const std::int64_t more = costs.total.minor - (is_new ? 0 : known->total.minor);
-  if (more == 0) return std::nullopt;
-  Entry entry{costs.day, books_of(costs.mode)};
-  entry.postings = {{LedgerAccount::gateway_fees, {-more}}, {LedgerAccount::gateway_costs, {more}}};
-  return Treasury::CostsChanged{costs, std::move(entry)};
+  const std::int64_t paid = costs.paid_out.value_or(Money{}).minor -
+                            (is_new ? 0 : known->paid_out.value_or(Money{}).minor);
+  if (more == 0 && paid == 0) return std::nullopt;
+  const auto entry = [&](LedgerAccount from, LedgerAccount to, std::int64_t amount) {
+    Entry made{costs.day, books_of(costs.mode)};
+    if (amount != 0) made.postings = {{from, {-amount}}, {to, {amount}}};
+    return made;
+  };
+  Treasury::CostsChanged changed{
+      costs, entry(LedgerAccount::gateway_fees, LedgerAccount::gateway_costs, more)};
+  if (paid != 0) changed.payouts = entry(LedgerAccount::bank_payouts, LedgerAccount::bank, paid);
+  return changed;
 }
 
 }  // namespace

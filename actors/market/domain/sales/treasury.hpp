@@ -29,6 +29,7 @@ struct Treasury {
     PaymentMode mode = PaymentMode::live;
     TimeMs day = 0;  // its start in UTC
     Money total;
+    AddedField<Money, 14> paid_out = {};  // to the shop's bank, less what came from it; never zero
     bool operator==(const DayCosts&) const = default;
   };
 
@@ -56,7 +57,8 @@ struct Treasury {
   };
   struct CostsChanged {
     DayCosts costs;
-    Entry entry;
+    Entry entry;                         // without postings if only the payouts have changed
+    AddedField<Entry, 14> payouts = {};  // for a venue's books
     bool operator==(const CostsChanged&) const = default;
   };
   using Event = std::variant<RestoreChanged, CostsChanged>;

@@ -37,14 +37,26 @@ Categories with_exact_shares(Categories categories) {
   return categories;
 }
 
+auto first_of_extras(const Show::State& show) {
+  return std::ranges::find_if(show.standing, [&](const Show::StandingRange& range) {
+    return range.category < show.categories.size() && show.categories[range.category].extra;
+  });
+}
+
 // Adds the places that the capacities need.
 void extend_standing(Show::State& show) {
   std::vector<std::uint64_t> existing(show.categories.size());
   for (const auto& range : show.standing)
     if (range.category < existing.size()) existing[range.category] += range.count;
-  for (std::size_t i = 0; i < existing.size(); ++i)
-    if (const auto wanted = show.categories[i].capacity.value_or(0); wanted > existing[i])
-      show.standing.push_back({i, show.places(), wanted - existing[i]});
+  for (std::size_t i = 0; i < existing.size(); ++i) {
+    const auto wanted = show.categories[i].capacity.value_or(0);
+    if (wanted <= existing[i]) continue;
+    if (show.categories[i].extra)
+      show.standing.push_back(
+          {i, std::max(show.end_of_places(), first_extra_place), wanted - existing[i]});
+    else
+      show.standing.insert(first_of_extras(show), {i, show.places(), wanted - existing[i]});
+  }
 }
 
 Phrase fault_of_category(const Show::State& show, const Show::CategoryIndex& index,
@@ -52,14 +64,18 @@ Phrase fault_of_category(const Show::State& show, const Show::CategoryIndex& ind
   if (category.capacity > Show::places_max)
     return phrase("A show can have at most {0} places", Show::places_max);
   if (const auto& grid = show.details.grid;
-      grid && price_ticket(category.price, show.details.pricing()).total > grid->most)
+      grid && price_ticket(category.price, show.details.pricing(category.extra)).total > grid->most)
     return phrase("Category \"{0}\" costs more than the shop allows, with its fee and tax",
                   category.name);
+  if (category.extra && (!category.capacity || category.capacity > Show::extra_quota_max))
+    return phrase("An extra can have a quota of at most {0}", Show::extra_quota_max);
+  if (category.extra && category.extra->tax_rate && !show.details.tax)
+    return phrase("\"{0}\" has a tax rate, so the show needs one too", category.name);
   if (category.shares.empty()) return {};
   if (category.capacity)
     return phrase("Category \"{0}\" cannot have a capacity and share another's", category.name);
   const auto owner = index.find(category.shares);
-  if (!owner || !show.categories[*owner].shares.empty())
+  if (!owner || !show.categories[*owner].shares.empty() || show.categories[*owner].extra)
     return phrase("Category \"{0}\" must share with a category that has places of its own",
                   category.name);
   return {};
@@ -74,6 +90,9 @@ Phrase fault_of(Show::State show) {
     return time_faults::doors();
   if (show.categories.size() > Show::categories_max)
     return phrase("A show can have at most {0} categories", Show::categories_max);
+  const auto is_extra = [](const Show::Category& each) { return each.extra.has_value(); };
+  if (static_cast<std::size_t>(std::ranges::count_if(show.categories, is_extra)) > Show::extras_max)
+    return phrase("A show can have at most {0} extras", Show::extras_max);
   const Show::CategoryIndex index{show.categories};
   std::set<std::string> names;
   for (const auto& category : show.categories) {
@@ -144,7 +163,8 @@ Outcome edit_events(const Show::State& show, const Show::Edit& edit, TimeMs now)
           old.name));
     const Show::Category& next = wanted[*found];
     if (folded(next.shares) != folded(renamed(old.shares, renames)) ||
-        (old.capacity && !next.capacity))
+        (old.capacity && !next.capacity) || old.extra.has_value() != next.extra.has_value() ||
+        (old.extra && old.extra->is_donation != next.extra.value().is_donation))
       return invalid(
           phrase("Category \"{0}\" must keep its kind of places once published", old.name));
     ordered.push_back(next);
@@ -439,6 +459,7 @@ void fold(Show::State& show, const Show::TakenDown& event) {
   details.description = details.venue = details.organizer = "";
   details.address.reset();
   details.picture.reset();
+  details.questions.reset();
   show.notice.reset();
   show.messages.reset();
   if (show.origin) show.origin->model = {};
@@ -457,7 +478,8 @@ ShowId aligned_show_id(const ShowId::Bytes& drawn) {
 }
 
 TicketId ticket_at(const ShowId& show, std::uint64_t place) {
-  static_assert(Show::places_max < 1U << 20U);
+  static_assert(Show::places_max < first_extra_place &&
+                first_extra_place + Show::extras_max * Show::extra_quota_max < 1U << 20U);
   const std::uint64_t number = place + 1;
   TicketId::Bytes bytes = show.bytes();
   bytes[9] |= static_cast<std::uint8_t>((number >> 16U) & 0x0FU);
@@ -520,12 +542,26 @@ Pricing Show::Details::pricing() const {
   return {tax.as_optional(), fee.value_or(BookingFee{}), grid.value_or(PriceGrid{})};
 }
 
+Pricing Show::Details::pricing(const std::optional<ExtraTerms>& extra) const {
+  Pricing own = pricing();
+  if (!extra) return own;
+  own.fee = {};
+  if (extra->is_donation) own.tax.reset();
+  if (own.tax) own.tax->rate = extra->tax_rate.value_or(own.tax->rate);
+  return own;
+}
+
 bool Show::State::takes_plan_of(const Model& model) const {
   return origin && stage == Stage::draft && plan.digest == origin->model.plan.digest &&
          plan.digest != model.plan.digest;
 }
 
 std::uint64_t Show::State::places() const {
+  const auto end = show_rules::first_of_extras(*this);
+  return end == standing.begin() ? plan.seats() : std::prev(end)->first + std::prev(end)->count;
+}
+
+std::uint64_t Show::State::end_of_places() const {
   return standing.empty() ? plan.seats() : standing.back().first + standing.back().count;
 }
 

@@ -1,7 +1,8 @@
 // A show: a dated performance with categories of tickets. Purchases never write to it.
 //
 // A place is what one ticket admits to. Places 0 .. plan.seats() - 1 are the seats in plan order,
-// and general admission places follow. decide() keeps these invariants:
+// and general admission places follow. Those of extras start at first_extra_place.
+// decide() keeps these invariants:
 //   S1  Once published, places and categories keep their numbers, and none is removed.
 //   S2  A plan takes effect with its last piece, so an interrupted import changes nothing.
 //   S3  A quota is a category with either seats or a capacity. Other categories may share it.
@@ -18,12 +19,15 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/domain/extras.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/pricing.hpp"
+#include "actors/market/domain/questions.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/market/domain/shows/entry_rule.hpp"
 #include "actors/market/domain/shows/picture.hpp"
 #include "actors/market/domain/shows/seat_marks.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
@@ -39,6 +43,8 @@ struct Show {
 
   static constexpr std::uint64_t places_max = 250'000;
   static constexpr std::size_t categories_max = 100;
+  static constexpr std::size_t extras_max = 20;  // among the categories
+  static constexpr std::uint64_t extra_quota_max = 30'000;
   static constexpr std::size_t standing_ranges_max = 1'000;
   static constexpr std::size_t plan_piece_bytes_max = 64 * 1024;
   static constexpr std::uint64_t plan_pieces_max = 512;
@@ -49,6 +55,17 @@ struct Show {
     DurationMs closes_before_ms = 0;  // the start
     Money fee = {};                   // for each ticket
     bool operator==(const ReturnTerms&) const = default;
+  };
+  // On which buyers with a confirmed address may reserve online and pay later.
+  struct PayLaterTerms {
+    DurationMs within_ms = 0;
+    std::uint64_t places_max = 0;  // in all such orders that are still unpaid
+    bool operator==(const PayLaterTerms&) const = default;
+  };
+  struct SaleWindow {
+    std::optional<TimeMs> opens_at;
+    std::optional<TimeMs> closes_at;
+    bool operator==(const SaleWindow&) const = default;
   };
   struct Details {
     std::string title;
@@ -72,8 +89,13 @@ struct Show {
     AddedField<StoredPicture, 13> picture = {};
     AddedField<bool, 13> needs_account = {};  // true or empty: with a confirmed address
     AddedField<ReturnTerms, 14> returns = {};
+    AddedField<std::vector<Question>, 14> questions = {};  // never an empty list
+    AddedField<PayLaterTerms, 14> pay_later = {};
+    AddedField<Money, 14> resale_fee = {};     // never zero; only in a shop without payouts
+    AddedField<Money, 14> address_above = {};  // a larger order is asked for an invoice address
     bool operator==(const Details&) const = default;
-    [[nodiscard]] Pricing pricing() const;
+    [[nodiscard]] Pricing pricing() const;  // of a ticket
+    [[nodiscard]] Pricing pricing(const std::optional<ExtraTerms>& extra) const;
     [[nodiscard]] Occasion occasion() const;
     [[nodiscard]] std::string searchable_text() const;
     // The doors, the end and the end of the sale move with the start.
@@ -81,11 +103,18 @@ struct Show {
   };
   struct Category {
     std::string name;
-    Money price;                            // may be zero
-    std::optional<std::uint64_t> capacity;  // general admission
-    std::string shares;                     // name of the category whose places it sells, or empty
-    AddedField<bool, 13> is_hidden = {};    // true or empty: it needs a code, or the box office
+    Money price;                             // may be zero
+    std::optional<std::uint64_t> capacity;   // general admission
+    std::string shares;                      // name of the category whose places it sells, or empty
+    AddedField<bool, 13> is_hidden = {};     // true or empty: it needs a code, or the box office
+    AddedField<ExtraTerms, 14> extra = {};   // then `capacity` is its quota
+    AddedField<SaleWindow, 14> window = {};  // within the show's sale; the box office ignores it
+    AddedField<EntryRule, 14> entry = {};
     bool operator==(const Category&) const = default;
+    [[nodiscard]] bool is_in_window(TimeMs now) const {
+      return !window ||
+             (now >= window->opens_at.value_or(now) && now < window->closes_at.value_or(now + 1));
+    }
   };
   // A category as the plan names it.
   struct SeatGroup {
@@ -110,7 +139,7 @@ struct Show {
     // The present name of a category that the plan's bytes name.
     [[nodiscard]] std::string category_for(const std::string& name_in_plan) const;
   };
-  // Consecutive general admission places. Raising a capacity appends a range.
+  // Consecutive general admission places. Raising a capacity adds a range.
   struct StandingRange {
     std::uint64_t category = 0;
     std::uint64_t first = 0;
@@ -352,6 +381,7 @@ struct Show {
     [[nodiscard]] bool is_listed() const { return was_published && stage != Stage::cancelled; }
     // Of a published show. Lowering a capacity removes no place, so check quotas() too.
     [[nodiscard]] std::uint64_t places() const;
+    [[nodiscard]] std::uint64_t end_of_places() const;  // with those of extras
     // One for each category.
     [[nodiscard]] std::vector<Quota> quotas() const;
     [[nodiscard]] TimeMs sale_closes_at() const;

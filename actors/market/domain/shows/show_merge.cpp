@@ -18,7 +18,7 @@ Show::Details merged_details(Show::Details own, const Show::Model& before,
          &D::title, &D::description, &D::venue, &D::organizer, &D::address, &D::doors_at,
          &D::ends_at, &D::sale_opens_at, &D::sale_closes_at, &D::limit_per_buyer, &D::waiting_room,
          &D::offer_ms, &D::resale_cap_percent, &D::tax, &D::fee, &D::picture, &D::needs_account,
-         &D::returns);
+         &D::returns, &D::questions, &D::pay_later, &D::resale_fee, &D::address_above);
   if (!own.grid) own.grid = after.details.grid;
   return own;
 }
@@ -56,7 +56,8 @@ std::vector<Show::Category> merged_categories(const Show::State& show, const Sho
     if (next) {
       C old = before.categories[*found];
       old.shares = renamed(old.shares, renames);
-      follow(own, old, *next, &C::price, &C::capacity, &C::shares, &C::is_hidden);
+      follow(own, old, *next, &C::price, &C::capacity, &C::shares, &C::is_hidden, &C::extra,
+             &C::window, &C::entry);
       own.name = next->name;
     }
     merged.push_back(std::move(own));

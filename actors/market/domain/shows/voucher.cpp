@@ -106,9 +106,10 @@ bool Voucher::Terms::is_for(const ShowId& id, const Show::State& state) const {
 std::vector<bool> Voucher::Terms::covered_in(const Show::State& state) const {
   std::vector<bool> covered(state.categories.size());
   for (std::size_t i = 0; i < covered.size(); ++i)
-    covered[i] = categories.empty() && !state.categories[i].is_hidden;
+    covered[i] = categories.empty() && !state.categories[i].is_hidden && !state.categories[i].extra;
   for (const std::string& name : categories)
-    if (const auto found = state.category_once_named(name)) covered[*found] = true;
+    if (const auto found = state.category_once_named(name))
+      covered[*found] = !state.categories[*found].extra.value_or(ExtraTerms{}).is_donation;
   return covered;
 }
 

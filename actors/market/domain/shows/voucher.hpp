@@ -36,7 +36,7 @@ struct Voucher {
     std::optional<ShowId> show = {};
     std::optional<ProductionId> production = {};
     Discount discount = {};
-    std::vector<std::string> categories = {};  // empty: all that are not hidden
+    std::vector<std::string> categories = {};  // empty: all tickets that are not hidden
     bool opens_presale = false;
     std::optional<TimeMs> valid_from = {};
     std::optional<TimeMs> valid_until = {};

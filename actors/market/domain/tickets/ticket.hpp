@@ -4,7 +4,7 @@
 //   T2  A held ticket is neither edited nor held again; only its own order releases or sells it.
 //   T3  A sale ends only by a refund of its order or by a completed resale.
 //   T4  At most one code is valid, and one event replaces it (ticket_entry.cpp).
-//   T5  Only the valid code admits, and only once unless the scan is undone.
+//   T5  Only the valid code admits, and only once for each allowed entry unless that is undone.
 //   T6  An admitted ticket never changes hands. Nobody is admitted while a resale is being paid.
 //   T7  During a refund the ticket neither admits nor changes hands. During a dispute it is not
 //   resold.
@@ -18,6 +18,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/domain/extras.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/rejection.hpp"
@@ -41,6 +42,7 @@ struct Ticket {
   static constexpr std::uint64_t reissues_max = 20;  // transfers and replacements, per sale
   static constexpr std::size_t resales_max = 20;
   static constexpr std::size_t void_sales_max = 20;
+  static constexpr std::size_t earlier_admissions_max = 31;  // no scan is older than so many days
   static constexpr std::string_view removed_title = "Removed by the operator";
 
   // What everybody may see of a ticket. Every event carries the listing after it, so that the
@@ -80,6 +82,20 @@ struct Ticket {
     TimeMs at = 0;
     std::string device = {};
     bool operator==(const Scan&) const = default;
+  };
+
+  struct Period {
+    TimeMs from = 0;
+    TimeMs until = 0;  // exclusive
+    bool operator==(const Period&) const = default;
+    [[nodiscard]] bool contains(TimeMs time) const { return time >= from && time < until; }
+  };
+  // What a category's rule of entry means for one scan.
+  struct EntryTimes {
+    std::uint64_t category = 0;
+    Period allowed;
+    std::optional<Period> day = {};  // that of the scan, if the ticket admits once a day
+    bool operator==(const EntryTimes&) const = default;
   };
 
   enum class Restriction : std::uint8_t { refund = 1, dispute = 2 };  // T7; persisted
@@ -138,11 +154,13 @@ struct Ticket {
     AddedField<UserId, 13> counted_as = {};  // for the show's limits, instead of `buyer`
     bool operator==(const HoldSeat&) const = default;
   };
-  // A second scan is accepted without events. It admitted only if State::admission has its id.
+  // A second scan is accepted without events. It admitted only if State::was_admitted_by() it.
   struct CheckIn {
     Staff staff;
     CodeId code;
     Scan scan;
+    AddedField<std::vector<EntryTimes>, 14> times = {};  // of the categories that have a rule
+    AddedField<bool, 14> is_late = {};  // true or empty: staff admit it outside the allowed time
     bool operator==(const CheckIn&) const = default;
   };
   struct UndoCheckIn {
@@ -163,6 +181,7 @@ struct Ticket {
     bool by_payout = false;                         // otherwise the reseller's payment is refunded
     std::optional<std::uint64_t> cap_percent = {};  // the show's, of the original price
     TimeMs until = 0;                               // when the offer ends; 0: never
+    AddedField<Money, 14> fee = {};                 // the show's, which the refund leaves out
     bool operator==(const OfferResale&) const = default;
   };
   struct EndResale {
@@ -313,6 +332,7 @@ struct Ticket {
     Seat seat = {};
     AddedField<std::string, 13> category = {};    // the name of the seat's
     AddedField<std::uint64_t, 13> tax_rate = {};  // if the seller, not the reseller, is paid
+    AddedField<Money, 14> fee = {};
     bool operator==(const ResaleReserved&) const = default;
   };
 
@@ -326,10 +346,12 @@ struct Ticket {
   struct Admitted {
     CodeId code;
     Scan scan;
+    AddedField<Period, 14> further_day = {};  // the ticket has admitted on another day too
     bool operator==(const Admitted&) const = default;
   };
   struct AdmissionUndone {
     ScanId scan;
+    AddedField<bool, 14> leaves_another = {};  // true or empty
     bool operator==(const AdmissionUndone&) const = default;
   };
   struct Reissued {  // a transfer if `from` and `to` differ
@@ -345,6 +367,7 @@ struct Ticket {
     UserId reseller;
     bool by_payout = false;
     TimeMs until = 0;
+    AddedField<Money, 14> fee = {};
     bool operator==(const ResaleOffered&) const = default;
   };
   struct ResaleEnded {
@@ -447,6 +470,7 @@ struct Ticket {
     bool relists = false;  // see Voided
     TimeMs until = 0;
     AddedField<bool, 13> is_closing = {};  // this and the other added flags are true or empty
+    AddedField<Money, 14> fee = {};
     bool operator==(const Resale&) const = default;
   };
   struct Resold {
@@ -456,6 +480,7 @@ struct Ticket {
     Money price;
     bool by_payout = false;
     TimeMs at = 0;  // unique within the ticket; the time of its reminder `pay_reseller`
+    AddedField<Money, 14> fee = {};
     bool operator==(const Resold&) const = default;
   };
   struct State {
@@ -481,7 +506,15 @@ struct Ticket {
     // Orders whose void ticket the seller put back on sale. They may still be paid, so a cancelled
     // show has to find them. Never an empty list.
     AddedField<std::vector<OrderId>, 13> void_sales = {};
+    // Of a ticket that admits once a day, oldest first. Never an empty list.
+    AddedField<std::vector<Scan>, 14> earlier_admissions = {};
     bool operator==(const State&) const = default;
+    // It is one unit of an extra, which has no code and so is neither admitted nor passed on.
+    [[nodiscard]] bool is_extra() const { return seat.index >= first_extra_place; }
+    // The admission on that day, or the latest one if there is no day. It may be null.
+    [[nodiscard]] const Scan* admission_on(const std::optional<Period>& day) const;
+    [[nodiscard]] bool was_admitted_by(const ScanId& scan) const;
+    [[nodiscard]] const EntryTimes* find_own(const std::vector<EntryTimes>& times) const;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {
       return !hold && !withdrawn && !is_suspended && !restriction && (resale || !listing.show);

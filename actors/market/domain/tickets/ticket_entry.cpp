@@ -63,8 +63,23 @@ struct ApplyChange {
     sale().voided = true;
     if (ticket.resale) ticket.resale->relists = e.relists;
   }
-  void operator()(const Ticket::Admitted& e) const { ticket.admission = e.scan; }
-  void operator()(const Ticket::AdmissionUndone&) const { ticket.admission.reset(); }
+  void operator()(const Ticket::Admitted& e) const {
+    if (!e.further_day || !ticket.admission) return void(ticket.admission = e.scan);
+    auto all = ticket.earlier_admissions.value_or(std::vector<Ticket::Scan>{});
+    all.insert(all.end(), {*ticket.admission, e.scan});
+    std::ranges::stable_sort(all, {}, &Ticket::Scan::at);  // a scan may have waited offline
+    ticket.admission = all.back();
+    all.pop_back();
+    if (all.size() > Ticket::earlier_admissions_max) all.erase(all.begin());
+    ticket.earlier_admissions = std::move(all);
+  }
+  void operator()(const Ticket::AdmissionUndone&) const {
+    ticket.admission.reset();
+    if (!ticket.earlier_admissions) return;
+    ticket.admission = ticket.earlier_admissions->back();
+    ticket.earlier_admissions->pop_back();
+    if (ticket.earlier_admissions->empty()) ticket.earlier_admissions.reset();
+  }
   void operator()(const Ticket::Reissued& e) const {
     ticket.gift.reset();
     Ticket::Hold& held = sale();
@@ -80,6 +95,7 @@ struct ApplyChange {
     ticket.resale->sale.holder = e.reseller;
     ticket.resale->by_payout = e.by_payout;
     ticket.resale->until = e.until;
+    ticket.resale->fee = e.fee;
     ticket.hold.reset();
   }
   void operator()(const Ticket::ResaleEnded&) const {
@@ -145,8 +161,8 @@ void complete_resale(Ticket::State& ticket, const Ticket::Sold& sold) {
   const Ticket::Resale& resale = *ticket.resale;
   const TimeMs at =
       ticket.resales.empty() ? sold.at : std::max(sold.at, ticket.resales.back().at + 1);
-  ticket.resales.push_back(
-      {resale.sale.order, sold.order, resale.paid, sold.listing.price, resale.by_payout, at});
+  ticket.resales.push_back({resale.sale.order, sold.order, resale.paid, sold.listing.price,
+                            resale.by_payout, at, resale.fee});
   ticket.restriction.reset();
   forget_resale(ticket);
 }
@@ -214,17 +230,24 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CheckIn& chec
   if (!ticket.is_checked_by(check_in.staff)) return reject(Rejection::wrong_door);
   if (!ticket.valid_code()) return reject(Rejection::ticket_void);
   if (ticket.valid_code() != check_in.code) return reject(Rejection::code_replaced);
-  if (ticket.admission) return unchanged();
+  const Ticket::EntryTimes* times = check_in.times ? ticket.find_own(*check_in.times) : nullptr;
+  const auto day = times ? times->day : std::nullopt;
+  if (ticket.admission_on(day) || ticket.was_admitted_by(check_in.scan.id)) return unchanged();
   if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
   if (is_being_refunded(ticket)) return reject(Rejection::refund_in_progress);
-  Steps steps{ticket};
-  return steps.end_open_resale().amend(Ticket::Admitted{check_in.code, check_in.scan}).finish();
+  if (times && !times->allowed.contains(check_in.scan.at) && !check_in.is_late)
+    return reject(Rejection::outside_entry_time);
+  Ticket::Admitted admitted{check_in.code, check_in.scan};
+  if (ticket.admission) admitted.further_day = day;
+  return Steps{ticket}.end_open_resale().amend(std::move(admitted)).finish();
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::UndoCheckIn& undo, TimeMs) {
   if (!ticket.is_checked_by(undo.staff)) return reject(Rejection::wrong_door);
   if (!ticket.admission || (undo.scan && *undo.scan != ticket.admission->id)) return unchanged();
-  return Steps{ticket}.amend(Ticket::AdmissionUndone{ticket.admission->id}).finish();
+  Ticket::AdmissionUndone undone{ticket.admission->id};
+  if (ticket.earlier_admissions) undone.leaves_another = true;
+  return Steps{ticket}.amend(undone).finish();
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reissue& reissue, TimeMs now) {
@@ -251,7 +274,8 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& 
   if (limit && offer.price > *limit) return reject(Rejection::resale_price_too_high);
   Steps steps{ticket};
   return steps
-      .amend(Ticket::ResaleOffered{offer.by.user, offer.by_payout, offer.until}, offer.price)
+      .amend(Ticket::ResaleOffered{offer.by.user, offer.by_payout, offer.until, offer.fee},
+             offer.price)
       .finish();
 }
 
@@ -311,6 +335,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale
       reserve.deadline, *resale.sale.holder, resale.by_payout, ticket.seat};
   if (!reserve.category.empty()) reserved.category = reserve.category;
   if (!resale.by_payout) reserved.tax_rate = reserve.tax_rate;
+  reserved.fee = resale.fee;
   return Steps{ticket}.record(std::move(reserved)).finish();
 }
 
@@ -427,8 +452,26 @@ bool Ticket::caps_offer(const State& before, const Event& event) {
 
 std::optional<CodeId> Ticket::State::valid_code() const {
   const Hold* sold = sale();
-  if (!sold || sold->voided || called_off) return std::nullopt;
+  if (!sold || sold->voided || called_off || is_extra()) return std::nullopt;
   return sold->code_id();
+}
+
+const Ticket::Scan* Ticket::State::admission_on(const std::optional<Period>& day) const {
+  if (admission && (!day || day->contains(admission->at))) return &*admission;
+  if (day && earlier_admissions)
+    for (const Scan& each : *earlier_admissions)
+      if (day->contains(each.at)) return &each;
+  return nullptr;
+}
+
+bool Ticket::State::was_admitted_by(const ScanId& scan) const {
+  return (admission && admission->id == scan) ||
+         (earlier_admissions && std::ranges::count(*earlier_admissions, scan, &Scan::id) > 0);
+}
+
+const Ticket::EntryTimes* Ticket::State::find_own(const std::vector<EntryTimes>& times) const {
+  const auto found = std::ranges::find(times, seat.category, &EntryTimes::category);
+  return found == times.end() ? nullptr : &*found;
 }
 
 bool Ticket::State::belongs_to(const Claimant& claimant) const {
@@ -458,7 +501,7 @@ std::optional<Money> Ticket::State::resale_limit(bool by_payout,
 
 std::string_view Ticket::violation(const State& before, const Event& event) {
   if (const auto* admitted = change_in<Admitted>(event)) {
-    if (before.admission) return "was admitted twice";
+    if (before.admission_on(admitted->further_day)) return "was admitted twice";
     if (before.valid_code() != admitted->code) return "was admitted with a void code";
     if (before.resale) return "was admitted while offered for resale";
     if (ticket_rules::is_being_refunded(before)) return "was admitted during its refund";

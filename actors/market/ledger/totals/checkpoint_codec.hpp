@@ -18,7 +18,7 @@ namespace usher {
 
 // Raise it when a stored member changes, or when existing records are counted differently. A
 // checkpoint of another format is ignored, and made again from the log.
-inline constexpr std::uint8_t checkpoint_format = 2;
+inline constexpr std::uint8_t checkpoint_format = 3;
 
 // How far a log has been read. The time and the hash are those in the record before `next`, and
 // tell this log from one that has replaced it.

@@ -21,6 +21,7 @@ std::optional<EntryCause> cause_of(const Record& record) {
   switch (static_cast<RecordType>(record.type)) {
     case RecordType::order_paid:
     case RecordType::order_refund_due:
+    case RecordType::order_receipt_unapplied:
       return EntryCause::payment;
     case RecordType::order_refunded:
     case RecordType::order_refund_refused:
@@ -71,41 +72,93 @@ std::optional<Kind> decoded_as(const Record& record) {
   return found ? std::optional{std::move(*found)} : std::nullopt;
 }
 
+Answered<LedgerLine> line_of_document(const Journal& journal, const Record& record) {
+  using enum LedgerAccount;
+  const auto issued = decoded_as<Order, Order::DocumentIssued>(record);
+  if (!issued) return failed_with(Failure::unavailable);
+  const Document& document = issued->document;
+  const auto stored = stored_aggregate<Order>(journal, record.shard, document.order);
+  if (!stored || !stored->state) return failed_with(Failure::unavailable);
+  const Order::State& order = *stored->state;
+  const PaymentMode mode =
+      order.pay_later() ? order.pay_later()->mode : order.captured_payment()->mode();
+  Balances posted;
+  posted.add(tax_in_sales, document.tax().minor);
+  posted.add(sales_tax, -document.tax().minor);
+  if (issued->is_unpaid) {
+    posted.add(open_invoices, document.gross().minor);
+    posted.add(unpaid_sales, -document.gross().minor);
+  }
+  return LedgerLine{
+      {document.issued_at, books_of(mode), order.show.value().seller, {}, posted.postings()},
+      EntryCause::invoice,
+      document.order,
+      issued->buyer,
+      document.number};
+}
+
+// The payment of an open invoice.
+std::optional<LedgerLine> line_of_settlement(const Order::Event& event, const LedgerLine& payment) {
+  const auto* paid = std::get_if<Order::Paid>(&event);
+  if (!paid || !paid->invoiced) return std::nullopt;
+  LedgerLine line = payment;
+  line.entry.source.reset();
+  line.entry.postings = {{LedgerAccount::open_invoices, {-paid->invoiced->minor}},
+                         {LedgerAccount::unpaid_sales, *paid->invoiced}};
+  return line;
+}
+
 }  // namespace
 }  // namespace ledger_lines
 
 std::string_view name_of(EntryCause cause) {
-  constexpr std::array names = {"opening", "payment",      "refund",   "dispute", "reversal",
-                                "resale",  "cancellation", "clearing", "payout",  "costs"};
+  constexpr std::array names = {"opening",  "payment", "refund",       "dispute",
+                                "reversal", "resale",  "cancellation", "clearing",
+                                "payout",   "costs",   "invoice",      "bank"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(EntryCause{})));
   return names.at(static_cast<std::size_t>(cause) - 1);
 }
 
-Answered<std::optional<LedgerLine>> line_in(const Journal& journal, const Record& record) {
+TimeMs time_in_venue_books(const LedgerLine& line) {
+  const bool is_of_a_day = line.cause == EntryCause::costs || line.cause == EntryCause::bank;
+  return line.entry.at + (is_of_a_day ? 12 * 3'600'000 : 0);
+}
+
+Answered<RecordLines> lines_in(const Journal& journal, const Record& record, LedgerScope scope) {
   using ledger_lines::decoded_as;
+  const bool is_for_venue = scope == LedgerScope::venue;
+  if (is_for_venue && record.type == static_cast<std::uint16_t>(RecordType::order_document_issued))
+    return ledger_lines::line_of_document(journal, record).map([](LedgerLine line) {
+      return RecordLines{std::nullopt, std::move(line)};
+    });
   const auto cause = ledger_lines::cause_of(record);
-  if (!cause) return std::nullopt;
+  if (!cause) return RecordLines{};
   if (cause == EntryCause::payout) {
     const auto changed = decoded_as<Seller, Seller::TransferChanged>(record);
     if (!changed) return failed_with(Failure::unavailable);
-    return LedgerLine{changed->entry, *cause, {}, {}, changed->transfer.reference};
+    return RecordLines{LedgerLine{changed->entry, *cause, {}, {}, changed->transfer.reference}};
   }
   if (cause == EntryCause::costs) {
     const auto changed = decoded_as<Treasury, Treasury::CostsChanged>(record);
     if (!changed) return failed_with(Failure::unavailable);
-    return LedgerLine{changed->entry, *cause};
+    RecordLines lines;
+    if (!changed->entry.postings.empty()) lines.line = LedgerLine{changed->entry, *cause};
+    if (is_for_venue && changed->payouts)
+      lines.for_venue = LedgerLine{*changed->payouts, EntryCause::bank};
+    return lines;
   }
   const auto event = decode_event<Order>(record.type, record.schema, record.payload);
   if (!event) return failed_with(Failure::unavailable);
   const Entry* entry = Order::entry_in(*event);
-  if (!entry) return std::nullopt;
+  if (!entry) return RecordLines{};
   const bool opens = entry->source.value().is_first && cause == EntryCause::clearing;
   LedgerLine line{*entry, opens ? EntryCause::opening : *cause, key_of<Order>(record.stream),
                   std::visit([](const auto& each) { return each.buyer; }, *event),
                   ledger_lines::reference_in(*event)};
   if (!ledger_lines::name_payee(journal, record.shard, line.entry))
     return failed_with(Failure::unavailable);
-  return line;
+  auto settlement = is_for_venue ? ledger_lines::line_of_settlement(*event, line) : std::nullopt;
+  return RecordLines{std::move(line), std::move(settlement)};
 }
 
 Answered<std::vector<LedgerLine>> opening_lines(const Journal& journal, ShardNumber shard,
@@ -127,17 +180,19 @@ bool is_unbooked_charge(const Record& record, const std::optional<LedgerLine>& l
   return !line && ledger_lines::cause_of(record) == EntryCause::payment;
 }
 
-Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offset from) {
+Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offset from,
+                                 LedgerScope scope) {
   const auto records = read_log_batch(journal, shard, from, ledger_lines::part_records_max);
   if (!records) return failed_with(Failure::unavailable);
   LedgerPart part;
   for (const Record& record : *records) {
     // A large record counts as several, so that a page's limit on records also bounds its bytes.
     part.records_read += 1 + record.payload.size() / ledger_lines::bytes_per_counted_record;
-    auto line = line_in(journal, record);
-    if (!line) return tl::unexpected{line.error()};
-    if (!is_unbooked_charge(record, *line)) {
-      if (*line) part.lines.push_back(**std::move(line));
+    auto found = lines_in(journal, record, scope);
+    if (!found) return tl::unexpected{found.error()};
+    if (!is_unbooked_charge(record, found->line)) {
+      if (found->line) part.lines.push_back(*std::move(found->line));
+      if (found->for_venue) part.lines.push_back(*std::move(found->for_venue));
       continue;
     }
     const auto event = decode_event<Order>(record.type, record.schema, record.payload);
@@ -146,6 +201,8 @@ Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offs
     for (const LedgerLine& each : *lines)
       if (each.reference == ledger_lines::reference_in(*event)) part.lines.push_back(each);
   }
+  if (scope == LedgerScope::venue)
+    for (LedgerLine& line : part.lines) line.entry.at = time_in_venue_books(line);
   if (!records->empty() && records->back().offset + 1 < journal.shard_end(shard))
     part.next = records->back().offset + 1;
   return part;

@@ -23,8 +23,11 @@ enum class EntryCause : std::uint8_t {
   clearing = 8,  // a release, a cover or an offset
   payout = 9,    // a transfer or its reversal
   costs = 10,
+  // Only in a venue's books.
+  invoice = 11,  // or a credit note
+  bank = 12,     // the gateway has paid the shop, or was topped up
 };
-constexpr EntryCause last_of(EntryCause) { return EntryCause::costs; }
+constexpr EntryCause last_of(EntryCause) { return EntryCause::bank; }
 [[nodiscard]] std::string_view name_of(EntryCause cause);
 
 struct LedgerLine {
@@ -35,9 +38,18 @@ struct LedgerLine {
   std::string reference = {};  // the gateway's id of the charge, refund, dispute or transfer
 };
 
-// nullopt if the record has no entry.
-[[nodiscard]] Answered<std::optional<LedgerLine>> line_in(const Journal& journal,
-                                                          const Record& record);
+// A venue's books add the tax of its documents, its open invoices and its bank to the ledger.
+enum class LedgerScope : std::uint8_t { ledger, venue };
+
+struct RecordLines {
+  std::optional<LedgerLine> line;
+  std::optional<LedgerLine> for_venue = {};
+};
+[[nodiscard]] Answered<RecordLines> lines_in(const Journal& journal, const Record& record,
+                                             LedgerScope scope);
+// The gateway's costs and payouts are known by their day in UTC. A venue's books date them at its
+// noon, which is that day in nearly every time zone.
+[[nodiscard]] TimeMs time_in_venue_books(const LedgerLine& line);
 // The lines that the order's payments without books will get when those are opened.
 [[nodiscard]] Answered<std::vector<LedgerLine>> opening_lines(const Journal& journal,
                                                               ShardNumber shard, const OrderId& id);
@@ -52,6 +64,7 @@ struct LedgerPart {
   std::uint64_t records_read = 0;
 };
 [[nodiscard]] Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard,
-                                               Offset from);
+                                               Offset from,
+                                               LedgerScope scope = LedgerScope::ledger);
 
 }  // namespace usher

@@ -97,24 +97,27 @@ Answered<void> RunningTotals::see(const Record& record, ShardBooks& books) const
     const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
     if (!event) return failed_with(Failure::unavailable);
     const auto& show = Ticket::listing_in(*event).show;
-    if (show && Ticket::change_in<Ticket::Admitted>(*event)) books.totals.add_admissions(*show, 1);
-    if (show && Ticket::change_in<Ticket::AdmissionUndone>(*event))
-      books.totals.add_admissions(*show, -1);
+    const auto* admitted = Ticket::change_in<Ticket::Admitted>(*event);
+    const auto* undone = Ticket::change_in<Ticket::AdmissionUndone>(*event);
+    if (show && admitted && !admitted->further_day) books.totals.add_admissions(*show, 1);
+    if (show && undone && !undone->leaves_another) books.totals.add_admissions(*show, -1);
     if (show && Ticket::change_in<Ticket::ResaleOffered>(*event))
       books.offered.insert(key_of<Ticket>(record.stream).value());
     return {};
   }
-  const auto line = line_in(journal_, record);
-  if (!line) return tl::unexpected{line.error()};
-  if (*line) books.totals.add((*line)->entry, 1);
-  const bool is_unbooked = is_unbooked_charge(record, *line);
+  const auto lines = lines_in(journal_, record, LedgerScope::venue);
+  if (!lines) return tl::unexpected{lines.error()};
+  const auto& [line, for_venue] = *lines;
+  if (line) books.totals.add(line->entry, 1, time_in_venue_books(*line));
+  if (for_venue) books.totals.add_for_venue(for_venue->entry, 1, time_in_venue_books(*for_venue));
+  const bool is_unbooked = is_unbooked_charge(record, line);
   if (!is_unbooked && books.unopened.empty()) return {};
   const auto id = key_of<Order>(record.stream);
   if (!id) return {};
   if (is_unbooked && books.unopened.try_emplace(*id).second) books.stale.push_back(*id);
   const auto known = books.unopened.find(*id);
   if (known == books.unopened.end()) return {};
-  if (*line && (*line)->cause == EntryCause::opening) {  // one append opens all its payments
+  if (line && line->cause == EntryCause::opening) {  // one append opens all its payments
     for (const Entry& entry : known->second.counted) books.totals.add(entry, -1);
     books.unopened.erase(known);
   } else if (!std::exchange(known->second.is_stale, true)) {
@@ -143,6 +146,14 @@ Answered<std::vector<MonthTotals>> RunningTotals::months_of(ShardNumber shard,
                                                             const UserId* payee) {
   return read(shard, [&](const Followed& followed) {
     return followed.books.value.totals.months_of(payee);
+  });
+}
+
+Answered<std::vector<MonthTotals>> RunningTotals::local_months_of(ShardNumber shard,
+                                                                  const UserId* payee,
+                                                                  const std::string& zone) {
+  return read(shard, [&](const Followed& followed) {
+    return followed.books.value.totals.local_months_of(payee, zone);
   });
 }
 

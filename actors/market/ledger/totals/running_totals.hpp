@@ -43,6 +43,9 @@ class RunningTotals {
 
   [[nodiscard]] Answered<std::vector<MonthTotals>> months_of(ShardNumber shard,
                                                              const UserId* payee);
+  [[nodiscard]] Answered<std::vector<MonthTotals>> local_months_of(ShardNumber shard,
+                                                                   const UserId* payee,
+                                                                   const std::string& zone);
   [[nodiscard]] Answered<std::vector<PayeeBalance>> unpaid_payees(ShardNumber shard,
                                                                   PaymentMode mode,
                                                                   const std::string& after,

@@ -6,6 +6,8 @@
 #include <span>
 
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/shows/local_time.hpp"
+#include "base/invariant.hpp"
 
 namespace usher {
 namespace {
@@ -24,6 +26,20 @@ DurationMs bucket_width(DurationMs span) {
 std::int64_t takings_in(const Balances& money) {
   const SaleAmounts amounts = money.amounts_with_counter();
   return amounts.net.minor + amounts.fee.minor;
+}
+
+TimeMs period_around(TimeMs time) {
+  using namespace std::chrono;
+  constexpr DurationMs ahead_ms_max = 14 * 3'600'000, behind_ms_max = 12 * 3'600'000;
+  if (month_of(time + ahead_ms_max) != month_of(time - behind_ms_max))
+    return time - time % quarter_hour_ms;
+  const year_month_day date{floor<days>(sys_time<milliseconds>{milliseconds{time}})};
+  return milliseconds{sys_days{date.year() / date.month() / 15}.time_since_epoch()}.count();
+}
+
+std::int64_t local_month_of(TimeMs time, const std::string& zone) {
+  const std::string date = local_date_text(time, zone);
+  return std::stoll(date) * 100 + std::stoll(date.substr(date.size() - 5));
 }
 
 }  // namespace
@@ -51,14 +67,26 @@ void ShardTotals::Takings::add(TimeMs at, const Bucket& more) {
     buckets[from - from % width].add(narrow);
 }
 
-void ShardTotals::add(const Entry& entry, std::int64_t sign) {
+void ShardTotals::Month::add(const Entry& entry, std::int64_t sign) {
+  const bool is_sale = entry.source && entry.source->is_sale;
+  if (is_sale && entry.source->is_first) count += sign;
+  (is_sale ? sales : other).add(entry.postings, sign);
+}
+
+void ShardTotals::add_for_venue(const Entry& entry, std::int64_t sign, TimeMs at) {
+  INVARIANT(sign == 1 || sign == -1);
+  const Months::key_type period{period_around(at), entry.mode};
+  periods_[{}][period].add(entry, sign);
+  if (!entry.payee.text.empty()) periods_[entry.payee.text][period].add(entry, sign);
+}
+
+void ShardTotals::add(const Entry& entry, std::int64_t sign, std::optional<TimeMs> local_at) {
+  add_for_venue(entry, sign, local_at.value_or(entry.at));
   const auto& source = entry.source;
   const bool is_sale = source && source->is_sale;
   const std::int64_t orders = is_sale && source->is_first ? sign : 0;
   const auto add_to = [&](Months& months) {
-    Month& month = months[{month_of(entry.at), entry.mode}];
-    month.count += orders;
-    (is_sale ? month.sales : month.other).add(entry.postings, sign);
+    months[{month_of(entry.at), entry.mode}].add(entry, sign);
   };
   add_to(shop_);
   if (!entry.payee.text.empty()) {
@@ -86,11 +114,29 @@ void ShardTotals::add(const Entry& entry, std::int64_t sign) {
 std::vector<MonthTotals> ShardTotals::months_of(const UserId* payee) const {
   const auto own = payee ? payees_.find(payee->text) : payees_.end();
   if (payee && own == payees_.end()) return {};
+  return rows_of(payee ? own->second : shop_);
+}
+
+std::vector<MonthTotals> ShardTotals::rows_of(const Months& months) {
   std::vector<MonthTotals> found;
-  for (const auto& [key, month] : payee ? own->second : shop_)
+  for (const auto& [key, month] : months)
     found.push_back(
         {key.first, key.second, month.count, month.sales.postings(), month.other.postings()});
   return found;
+}
+
+std::vector<MonthTotals> ShardTotals::local_months_of(const UserId* payee,
+                                                      const std::string& zone) const {
+  const auto own = periods_.find(payee ? payee->text : "");
+  if (own == periods_.end()) return {};
+  Months months;
+  for (const auto& [key, period] : own->second) {
+    Month& month = months[{local_month_of(key.first, zone), key.second}];
+    month.count += period.count;
+    month.sales.add(period.sales.postings());
+    month.other.add(period.other.postings());
+  }
+  return rows_of(months);
 }
 
 std::vector<PayeeBalance> ShardTotals::unpaid_payees(PaymentMode mode, const std::string& after,
@@ -165,6 +211,8 @@ std::size_t ShardTotals::bytes() const {
   for (const auto& [id, show] : shows_)
     sum += sizeof show + (show.takings[0].buckets.size() + show.takings[1].buckets.size()) *
                              (sizeof(Bucket) + node_bytes);
+  for (const auto& [payee, periods] : periods_)
+    sum += 2 * node_bytes + periods.size() * (sizeof(Month) + node_bytes);
   for (const auto& [payee, modes] : recent_)
     sum += 2 * node_bytes + (modes[0].size() + modes[1].size()) * (sizeof(Bucket) + node_bytes);
   return sum;

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -18,11 +19,17 @@ namespace usher {
 class ShardTotals {
  public:
   // A sign of -1 takes back an entry that was added.
-  void add(const Entry& entry, std::int64_t sign);
+  // `local_at` is its time in a venue's books, if that differs.
+  void add(const Entry& entry, std::int64_t sign, std::optional<TimeMs> local_at = {});
+  // An entry that only a venue's books have.
+  void add_for_venue(const Entry& entry, std::int64_t sign, TimeMs at);
   void add_admissions(const ShowId& show, std::int64_t count) { shows_[show].admitted += count; }
 
   // Of the whole shop if `payee` is null.
   [[nodiscard]] std::vector<MonthTotals> months_of(const UserId* payee) const;
+  // The same for the months of a time zone, with the entries of a venue's books.
+  [[nodiscard]] std::vector<MonthTotals> local_months_of(const UserId* payee,
+                                                         const std::string& zone) const;
   // Those after `after` with a payable or a receivable balance here, in order.
   [[nodiscard]] std::vector<PayeeBalance> unpaid_payees(PaymentMode mode, const std::string& after,
                                                         std::size_t limit) const;
@@ -36,7 +43,7 @@ class ShardTotals {
 
   bool operator==(const ShardTotals&) const = default;
   friend auto fields(As<ShardTotals> auto& x) {
-    return std::tie(x.payees_, x.shop_, x.shows_, x.payee_months_, x.recent_);
+    return std::tie(x.payees_, x.shop_, x.shows_, x.payee_months_, x.recent_, x.periods_);
   }
 
  private:
@@ -44,9 +51,11 @@ class ShardTotals {
     std::int64_t count = 0;
     Balances sales;
     Balances other;
+    void add(const Entry& entry, std::int64_t sign);
     bool operator==(const Month&) const = default;
   };
   using Months = std::map<std::pair<std::int64_t, PaymentMode>, Month>;
+  [[nodiscard]] static std::vector<MonthTotals> rows_of(const Months& months);
 
   struct Bucket {
     std::int64_t tickets = 0;
@@ -79,6 +88,9 @@ class ShardTotals {
   // By payee, for live and test money, and by the quarter of an hour in which they were paid. That
   // unit fits the days of every time zone.
   std::map<std::string, std::array<std::map<TimeMs, Bucket>, 2>> recent_;
+  // By payee, with the shop under the empty name, and by a time within the period: a quarter of an
+  // hour where some time zone begins a month, and otherwise the rest of the month.
+  std::map<std::string, Months> periods_;
 };
 
 }  // namespace usher

@@ -28,10 +28,8 @@ Ticket::Command command_for(const OrderId& order, const Order::TellTicket& tell,
 std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
   if (const auto* settle = std::get_if<Allocator::Settle>(&command))
     return settle->outcome.tickets.size();
-  std::size_t count = 0;
-  if (const auto* hold = std::get_if<Allocator::Hold>(&command))
-    for (const WantedItem& item : hold->items) count += item.quantity;
-  return std::clamp<std::size_t>(count, 1, Order::tickets_max);
+  const auto* hold = std::get_if<Allocator::Hold>(&command);
+  return std::clamp<std::size_t>(hold ? hold->tickets() + hold->extras() : 0, 1, Order::lines_max);
 }
 
 void AllocationBatch::run(Transaction::Done done) {
@@ -183,7 +181,7 @@ void AllocationBatch::plan_offers() {
   if (show.status(now_) != Show::Status::on_sale) return;
   const DurationMs hold_ms = std::min(show.details.offer_ms, show.sale_closes_at() - now_);
   std::size_t offered = 0;
-  while (const auto* next = stock_->waiting.next_to_serve(inventory)) {
+  while (const auto* next = stock_->waiting.next_to_serve(inventory, now_)) {
     if (offered >= tickets_max) {
       has_more_ = owes_offers_ = true;
       return;
@@ -191,7 +189,7 @@ void AllocationBatch::plan_offers() {
     const WaitingList::Entry waiter = *next;
     const Waiter::Wish& wish = waiter.wish;
     offered += wish.quantity;
-    const std::size_t category = *WaitingList::category_for(wish, inventory);
+    const std::size_t category = *WaitingList::category_for(wish, inventory, now_);
     // Otherwise a buyer could turn a short hold into a long offer by cancelling it.
     if (released_.contains({wish.buyer.text, inventory.quota_of(category)})) {
       plan_leave(wish.buyer);
@@ -230,7 +228,7 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   const auto* known = list.find(join.buyer);
   if (known && known->wish.category == wish.category && known->wish.quantity == wish.quantity)
     return {};
-  if (WaitingList::category_for(wish, inventory)) return rejected_as(Rejection::not_sold_out);
+  if (WaitingList::category_for(wish, inventory, now_)) return rejected_as(Rejection::not_sold_out);
   if (!list.has_room_for(join.buyer))
     return rejected_as(Rejection::sold_out, phrase("The waiting list is full"));
   plan_leave(join.buyer);
@@ -271,13 +269,17 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
   if (const auto id = sold_ticket_in(hold); id && sold_tickets_.contains(*id))
     if (const auto ticket = transaction_.seen<Ticket>(*id).state; ticket && ticket->resale)
       return hold_resale(request, hold, *id);
-  auto picks = stock_->inventory.claim(hold, now_);
+  const Show::State& show = stock_->inventory.show();
+  Answered<Answers> answers;
+  if (show.details.questions || hold.additions) answers = answers_for(show, hold);
+  auto picks = answers ? stock_->inventory.claim(hold, now_) : tl::unexpected{answers.error()};
   if (!picks) {
     request.answer.emplace(tl::unexpected(std::move(picks.error())));
     return;
   }
   stock_->inventory.note_ties(hold);
-  plan({hold.order, hold.buyer, now_ + hold.hold_ms, *std::move(picks), &request});
+  plan({hold.order, hold.buyer, deadline_for(show, hold, now_), *std::move(picks), &request,
+        std::nullopt, *std::move(answers)});
 }
 
 std::optional<TicketId> AllocationBatch::sold_ticket_in(const Allocator::Hold& hold) const {
@@ -342,8 +344,9 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   bool are_free = true;
   for (const Inventory::Pick& pick : placement.picks) {
     const OrderedSeat& seat = ordered.seats[holds.size()];
+    // A ticket's price is public, which the amount of a donation must not be.
     holds.emplace_back(
-        Ticket::HoldSeat{{show.seller, title, seat.price, inventory.id()},
+        Ticket::HoldSeat{{show.seller, title, seat.extra ? Money{} : seat.price, inventory.id()},
                          {pick.place, pick.category, seat.section, seat.row, seat.number},
                          placement.order,
                          placement.buyer,
@@ -371,22 +374,32 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   const OrderId& id = placement.order;
   Order::Place place{std::move(bought), placement.buyer, placement.deadline, std::move(ordered)};
   is_accepted &= transaction_.stage<Order>(id, std::move(place), now_).has_value();
-  if (hold && hold->guest) {
-    is_accepted &=
-        transaction_.stage<Order>(id, Order::SetContact{hold->guest->contact}, now_).has_value();
-    is_accepted &=
-        transaction_.stage<Order>(id, Order::SetGuest{hold->guest->guest}, now_).has_value();
-  }
-  if (hold && hold->terms)
-    is_accepted &=
-        transaction_.stage<Order>(id, Order::AcceptTerms{hold->buyer, *hold->terms}, now_)
-            .has_value();
+  if (hold) is_accepted &= stage_records(placement, *hold);
   INVARIANT(is_accepted);
 
   const auto placed = transaction_.seen<Order>(id).state;
-  if (hold && (hold->counter || (placed->is_free() && !placed->awaits_proof())))
-    complete_at_once(placement, hold->counter ? &*hold->counter : nullptr);
+  const AtCounter* sale = hold && hold->counter && !hold->pay_later() ? &*hold->counter : nullptr;
+  if (sale || (hold && placed->is_free() && !placed->awaits_proof()))
+    complete_at_once(placement, sale);
   return true;
+}
+
+// Whoever has reserved through the box office gets a guest's link, to pay by card.
+bool AllocationBatch::stage_records(const Placement& placement, const Allocator::Hold& hold) {
+  bool is_accepted = true;
+  const auto stage = [&](Order::Command command) {
+    is_accepted &= transaction_.stage<Order>(placement.order, std::move(command), now_).has_value();
+  };
+  if (hold.guest) {
+    stage(Order::SetContact{hold.guest->contact});
+    stage(Order::SetGuest{hold.guest->guest});
+  } else if (hold.pay_later()) {
+    stage(Order::SetContact{hold.counter ? hold.counter->contact : hold.additions->contact});
+    if (hold.counter) stage(Order::SetGuest{{hold.additions->language}});
+  }
+  if (hold.terms) stage(Order::AcceptTerms{hold.buyer, *hold.terms});
+  if (!placement.answers.given.empty()) stage(Order::SetAnswers{placement.answers});
+  return is_accepted;
 }
 
 void AllocationBatch::complete_at_once(const Placement& placement, const AtCounter* counter) {

@@ -50,6 +50,7 @@ class AllocationBatch {
     std::vector<Inventory::Pick> picks;
     Request* request = nullptr;                     // or else:
     std::optional<WaitingList::Entry> waiter = {};  // to whom it is offered
+    Answers answers = {};
   };
 
   void acquire_then(void (AllocationBatch::*step)());
@@ -71,6 +72,7 @@ class AllocationBatch {
   void plan_leave(const UserId& buyer);
   void plan(Placement placement);
   [[nodiscard]] bool stage_order(const Placement& placement);
+  [[nodiscard]] bool stage_records(const Placement& placement, const Allocator::Hold& hold);
   void complete_at_once(const Placement& placement, const AtCounter* counter);
   [[nodiscard]] Seen<Allocator> answer_with_order(const OrderId& id) const;
   [[nodiscard]] Seen<Allocator> answer_from_stock(const Allocator::Command& command) const;

@@ -88,7 +88,7 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
         owner = index.find(show.categories[*owner].shares);
       const auto& quota = owner ? show.categories[*owner].name : seat.category;
       quotas[{order.show->id, quota}].add(seat.capacity);
-      if (ticket && has_come_back(order, seat.ticket, *ticket)) continue;
+      if (seat.extra || (ticket && has_come_back(order, seat.ticket, *ticket))) continue;
       const std::uint64_t limit = order.show->limit_per_buyer;
       buyers[{order.show->id, order.guest && ticket ? ticket->buyer.text : order.buyer.text}].add(
           limit == 0 ? std::numeric_limits<std::uint64_t>::max() : limit);

@@ -32,6 +32,24 @@ struct WantedItem {
   std::optional<TicketId> ticket = {};
 };
 
+struct WantedExtra {
+  std::string name;
+  std::uint64_t quantity = 1;
+  std::optional<Money> amount = {};  // of a donation; nullopt: the one that the show suggests
+};
+
+// What a new order has besides its tickets.
+struct OrderAdditions {
+  std::vector<WantedExtra> extras = {};
+  Answers answers = {};  // GivenAnswer::ticket counts the tickets in the order of the items
+  std::optional<PayLater> pay_later = {};
+  TimeMs pay_by = 0;          // of a reservation by staff
+  std::string language = {};  // likewise, for its mail
+  Contact contact = {};       // of an account that pays later, for its invoice
+
+  [[nodiscard]] bool empty() const { return extras.empty() && answers.given.empty() && !pay_later; }
+};
+
 struct QuotaCounts {
   std::uint64_t free = 0;
   std::uint64_t held = 0;
@@ -41,7 +59,7 @@ struct QuotaCounts {
 };
 
 struct Availability {
-  QuotaCounts total;                    // counts a shared quota once
+  QuotaCounts total;                    // of tickets; counts a shared quota once
   std::vector<QuotaCounts> categories;  // `free` is the quota's; the others are the category's own
   std::string free_seats;     // seat i is bit i % 8 of byte i / 8, least significant first
   std::uint64_t waiting = 0;  // buyers on the waiting list
@@ -72,8 +90,8 @@ struct Grant {
   TimeMs place_by = 0;  // see Voucher::Reserve
 };
 
-// The order is paid as it is placed. It may have hidden categories and held seats, meets no limit
-// on its buyer, and can be placed from the show's publication until its end.
+// The order is paid as it is placed, unless it is to be paid later. It may have hidden categories
+// and held seats, meets no limit on its buyer, and can be placed from the show's publication on.
 struct AtCounter {
   CounterSale sale;
   PaymentMode mode = PaymentMode::live;
@@ -119,7 +137,13 @@ struct Allocator {
     AddedField<OrderCounting, 14> counting = {};
     // Hashes of the buyer's session and mailbox. Buyers who share one also share the show's limit.
     AddedField<std::vector<std::uint64_t>, 14> ties = {};
+    AddedField<OrderAdditions, 14> additions = {};
 
+    [[nodiscard]] const PayLater* pay_later() const {
+      return additions && additions->pay_later ? &*additions->pay_later : nullptr;
+    }
+    [[nodiscard]] std::uint64_t tickets() const;  // each item counts at most one too many
+    [[nodiscard]] std::uint64_t extras() const;   // likewise
     [[nodiscard]] const UserId& counted_as() const { return guest ? guest->counted_as : buyer; }
   };
   // Records in its tickets how an order ended.

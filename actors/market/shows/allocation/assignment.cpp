@@ -35,7 +35,11 @@ Answered<void> ClearingBatch::assign(const Allocator::Assign& wanted) {
       return rejected_as(decided.error());
   }
   if (changes_owner) stage(id, Order::Assign{wanted.to});
-  if (correction) stage(id, Order::SetContact{correction->contact});
+  if (correction) {
+    Order::SetContact set{correction->contact};
+    if (all_nodes_read_release_0_5()) set.may_reissue = true;
+    stage(id, set);
+  }
   for (const TicketId& each : held) {
     if (changes_owner) stage(each, Ticket::Assign{wanted.to});
     if (correction) stage(each, Ticket::Reissue{{wanted.to}, wanted.to, correction->code});

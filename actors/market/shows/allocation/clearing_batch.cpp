@@ -154,7 +154,8 @@ void ClearingBatch::catch_up(const OrderId& id, const TicketId& ticket_id) {
     stage(ticket_id, Ticket::Sell{id, order(id)->ended_at});
   const TicketState sold = ticket(ticket_id);
   for (const Ticket::Resold& link : sold->resales)
-    stage(link.from, Order::NoteResale{ticket_id, link.to, link.price, link.by_payout, link.at});
+    stage(link.from,
+          Order::NoteResale{ticket_id, link.to, link.price, link.by_payout, link.at, {}, link.fee});
   open_resales(ticket_id, *sold);
 }
 

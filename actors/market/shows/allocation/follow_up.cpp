@@ -51,7 +51,10 @@ void AllocationBatch::follow_tickets() {
     }
     if (has_notice) {
       const Order::FollowShowEnd ends{show.details.occasion().end()};
-      if (const Ticket::Hold* sale = ticket->sale()) change(sale->order, ends);
+      if (const Ticket::Hold* sale = ticket->sale())
+        change(sale->order, ends);
+      else if (ticket->hold)
+        change(ticket->hold->order, ends);
       for (const Ticket::Resold& resold : ticket->resales) change(resold.from, ends);
     }
     if (has_notice && ticket->valid_code())

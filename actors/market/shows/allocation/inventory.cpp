@@ -66,7 +66,9 @@ void Inventory::update(Show::State show) {
     categories_[i].quota = quotas[i].owner;
     categories_[i].capacity = quotas[i].owner == i ? quotas[i].capacity : 0;
   }
-  place_count_ = show_.stage == Show::Stage::draft ? plan_.seats.size() : show_.places();
+  const bool is_draft = show_.stage == Show::Stage::draft;
+  ticket_places_ = is_draft ? plan_.seats.size() : show_.places();
+  place_count_ = is_draft ? ticket_places_ : show_.end_of_places();
   if (before.marks == show_.marks) return;
   for (const SeatMarks* marks : {&before.seat_marks(), &show_.seat_marks()})
     for (const MarkedSeats& range : *marks)
@@ -115,7 +117,7 @@ void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
   ++categories_[quota_at(pick.place)].taken;
   if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
   if (use == Use::blocked || use == Use::withheld) return;
-  place.buyer = count_ticket(taker, use == Use::sold);
+  if (pick.place < first_extra_place) place.buyer = count_ticket(taker, use == Use::sold);
   ++(use == Use::held ? categories_[pick.category].held : categories_[pick.category].sold);
 }
 
@@ -133,9 +135,17 @@ Inventory::Buyers::value_type* Inventory::count_ticket(const Taker& taker, bool 
 
 void Inventory::end_unpaid(Buyers::value_type& buyer, const OrderId& order) {
   --buyer.second.unpaid;
-  if (--live_orders_.at(order).tickets > 0) return;
+  LiveOrder& live = live_orders_.at(order);
+  if (live.is_deferred) --deferred_places_;
+  if (--live.tickets > 0) return;
   live_orders_.erase(order);
   --buyer.second.live_orders;
+}
+
+void Inventory::note_deferred(const OrderId& order) {
+  const auto live = live_orders_.find(order);
+  if (live != live_orders_.end() && !std::exchange(live->second.is_deferred, true))
+    deferred_places_ += live->second.tickets;
 }
 
 void Inventory::uncount_ticket(Buyers::value_type& buyer) {
@@ -155,6 +165,7 @@ void Inventory::vacate(std::uint64_t index) {
   if (use == Use::blocked || use == Use::withheld) return;
   --(use == Use::held ? categories_[place.category].held : categories_[place.category].sold);
   auto* buyer = std::exchange(place.buyer, nullptr);
+  if (!buyer) return;
   if (use == Use::held) end_unpaid(*buyer, place.order);
   uncount_ticket(*buyer);
 }
@@ -192,7 +203,8 @@ void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
     known.use = Use::sold;  // the usual case, which need not touch the picker
     --categories_[known.category].held;
     ++categories_[known.category].sold;
-    return end_unpaid(*known.buyer, known.order);
+    if (known.buyer) end_unpaid(*known.buyer, known.order);
+    return;
   }
   vacate(place);
   known.has_ticket = ticket != nullptr;
@@ -280,31 +292,45 @@ Answered<void> Inventory::check_resale(const Allocator::Hold& hold, const Ticket
   if (ticket.hold || hold.counter) return rejected_as(Rejection::ticket_reserved);
   if (hold.grant)
     return rejected_as(Rejection::invalid_code, phrase("A code does not apply to a resale"));
+  if (hold.additions)
+    return rejected_as(Rejection::invalid_order,
+                       phrase("A resold ticket is ordered alone, and is paid at once"));
   const auto cap = ticket.resale_limit(ticket.resale->by_payout, show_.details.resale_cap_percent);
   if (cap && ticket.listing.price > *cap) return rejected_as(Rejection::ticket_withdrawn);
   return check_buyer(hold, 1);
 }
 
 Answered<std::size_t> Inventory::category_named(const std::string& name) const {
-  if (name.empty() && categories_.size() == 1) return std::size_t{0};
+  const auto& all = show_.categories;
+  const auto is_ticket = [](const Show::Category& each) { return !each.extra; };
+  if (name.empty() && std::ranges::count_if(all, is_ticket) == 1)
+    return static_cast<std::size_t>(std::ranges::find_if(all, is_ticket) - all.begin());
   if (name.empty())
     return rejected_as(Rejection::invalid_order, phrase("Each item must name a category"));
-  if (const auto found = index_.find(name)) return *found;
+  if (const auto found = index_.find(name); found && is_ticket(all[*found])) return *found;
   return rejected_as(Rejection::invalid_order, phrase("The show has no category \"{0}\"", name));
 }
 
 Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
   if (!may_order_outside_sale(show_, hold, now))
     if (auto open = check_on_sale(now); !open) return tl::unexpected(std::move(open.error()));
-  std::uint64_t count = 0;
-  for (const WantedItem& item : hold.items)
-    count += item.ticket ? 1 : std::min<std::uint64_t>(item.quantity, Order::tickets_max + 1);
+  const std::uint64_t count = hold.tickets();
   if (auto within = hold.counter ? check_order_size(count) : check_buyer(hold, count); !within)
     return tl::unexpected(std::move(within.error()));
 
+  if (auto allowed = check_additions(*this, hold); !allowed)
+    return tl::unexpected(std::move(allowed.error()));
+
   std::vector<Pick> picks;
-  auto taken = take_items(hold, {hold.counted_as(), hold.order, now + hold.hold_ms}, picks);
+  const Taker taker{hold.counted_as(), hold.order, deadline_for(show_, hold, now)};
+  auto taken = take_items(hold, taker, picks);
+  if (taken && hold.additions) {
+    if (hold.additions->answers.has_some_for_tickets())
+      std::ranges::stable_sort(picks, {}, &Pick::item);
+    taken = take_extras(hold.additions->extras, taker, picks);
+  }
   if (taken) taken = check_access(*this, hold, picks, now);
+  if (taken && hold.pay_later() && !hold.counter) note_deferred(hold.order);
   if (taken) return picks;
   for (const Pick& pick : picks) {
     vacate(pick.place);
@@ -333,9 +359,10 @@ Answered<Inventory::Pick> Inventory::move_target(const TicketId& seat, std::size
 // Chosen seats come first and parties that may be split last, so that neither is in the way.
 Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& taker,
                                      std::vector<Pick>& picks) {
-  using PartyKey = std::pair<bool, std::size_t>;         // may be split, quota
-  std::map<PartyKey, std::vector<std::size_t>> parties;  // each member's category
-  for (const WantedItem& item : hold.items) {
+  using PartyKey = std::pair<bool, std::size_t>;  // may be split, quota
+  std::map<PartyKey, std::vector<Pick>> parties;  // without their places
+  for (std::size_t index = 0; index < hold.items.size(); ++index) {
+    const WantedItem& item = hold.items[index];
     if (item.ticket) {
       const auto place = hold.counter ? place_of(id_, *item.ticket) : std::nullopt;
       const bool releases = place && *place < plan_.seats.size() && is_held_back(*place);
@@ -343,17 +370,17 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
       const auto pick = chosen(item);
       if (!pick && releases) apply_mark(*place);
       if (!pick) return tl::unexpected(pick.error());
-      occupy(picks.emplace_back(*pick), Use::held, taker);
+      occupy(picks.emplace_back(Pick{pick->place, pick->category, index}), Use::held, taker);
     } else if (item.quantity > 0) {
       const auto category = category_named(item.category);
       if (!category) return tl::unexpected(category.error());
       auto& party = parties[{!item.together, categories_[*category].quota}];
-      party.insert(party.end(), item.quantity, *category);
+      party.insert(party.end(), item.quantity, Pick{0, *category, index});
     }
   }
   for (const auto& [key, party] : parties) {
     const std::size_t quota = key.second;
-    const std::string& name = show_.categories[party.front()].name;
+    const std::string& name = show_.categories[party.front().category].name;
     if (free_in(quota) < party.size()) return too_few_left(name, free_in(quota));
     if (pickable_in(quota) < party.size())
       return rejected_as(Rejection::sold_out,
@@ -365,14 +392,34 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
       return rejected_as(Rejection::no_seats_together,
                          phrase("{0} has no {1} free seats together", name, party.size()));
     for (std::size_t i = 0; i < found.size(); ++i)
-      occupy(picks.emplace_back(Pick{found[i], party[i]}), Use::held, taker);
+      occupy(picks.emplace_back(Pick{found[i], party[i].category, party[i].item}), Use::held,
+             taker);
+  }
+  return {};
+}
+
+Answered<void> Inventory::take_extras(const std::vector<WantedExtra>& extras, const Taker& taker,
+                                      std::vector<Pick>& picks) {
+  for (const WantedExtra& wanted : extras) {
+    const auto found = index_.find(wanted.name);
+    if (!found || !show_.categories[*found].extra)
+      return rejected_as(Rejection::invalid_order,
+                         phrase("The show has no extra \"{0}\"", wanted.name));
+    const Show::Category& extra = show_.categories[*found];
+    if (auto fits = check_extra(extra, wanted); !fits) return fits;
+    if (const std::uint64_t left = free_in(*found); left < wanted.quantity)
+      return rejected_as(Rejection::sold_out,
+                         left == 0 ? phrase("{0} is sold out", extra.name)
+                                   : phrase("{0} has only {1} left", extra.name, left));
+    for (const std::uint32_t place : best(*found, wanted.quantity, false))
+      occupy(picks.emplace_back(Pick{place, *found, 0, wanted.amount}), Use::held, taker);
   }
   return {};
 }
 
 Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   const auto index = place_of(id_, *item.ticket);
-  if (!index || *index >= place_count_) return rejected_as(Rejection::not_found);
+  if (!index || *index >= ticket_places_) return rejected_as(Rejection::not_found);
   const std::size_t quota = quota_at(*index);
   Pick pick{*index, quota};
   if (!item.category.empty()) {
@@ -432,10 +479,11 @@ std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
 }
 
 bool Inventory::is_sold_out() const {
-  const auto is_hidden = [](const Show::Category& each) { return each.is_hidden.has_value(); };
+  const auto is_hidden = [](const Show::Category& each) { return each.is_hidden || each.extra; };
   const bool counts_hidden = std::ranges::all_of(show_.categories, is_hidden);
   for (std::size_t i = 0; i < categories_.size(); ++i) {
     const Category& quota = categories_[quota_of(i)];
+    if (show_.categories[i].extra) continue;
     if (quota.taken < quota.capacity && (counts_hidden || !is_hidden(show_.categories[i])))
       return false;
   }
@@ -490,6 +538,7 @@ Availability Inventory::availability(bool with_seats) const {
     counts.categories.push_back({free_in(i), category.held, category.sold});
     if (pickable_in(i) < free_in(i))
       counts.categories.back().accessible = free_in(i) - pickable_in(i);
+    if (show_.categories[i].extra) continue;
     if (category.quota == i) counts.total.free += free_in(i);
     counts.total.held += category.held;
     counts.total.sold += category.sold;

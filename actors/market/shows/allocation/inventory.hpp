@@ -23,6 +23,8 @@ class Inventory {
   struct Pick {
     std::uint64_t place = 0;
     std::size_t category = 0;
+    std::size_t item = 0;              // its index in the hold's items
+    std::optional<Money> amount = {};  // of a donation
   };
 
   // All places are free. The plan of a draft may be left empty.
@@ -38,7 +40,9 @@ class Inventory {
   void observe(std::uint64_t place, const Ticket::State* ticket,
                const UserId* resale_buyer = nullptr);
   void note_ticket(std::uint64_t place) { places_.edit(place).has_ticket = true; }
-  // Marks places for all items as held by the order, or changes nothing.
+  // The unpaid order counts towards the show's cap on paying later, for as long as it is held.
+  void note_deferred(const OrderId& order);
+  // Marks places for all items and extras as held by the order, or changes nothing.
   [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
 
   // Call it once the hold has its places.
@@ -53,11 +57,12 @@ class Inventory {
   [[nodiscard]] Answered<void> check_buyer(const Allocator::Hold& hold, std::uint64_t count) const;
   [[nodiscard]] Answered<void> check_resale(const Allocator::Hold& hold,
                                             const Ticket::State& ticket, TimeMs now) const;
-  [[nodiscard]] Answered<std::size_t> category_named(const std::string& name) const;
+  [[nodiscard]] Answered<std::size_t> category_named(const std::string& name) const;  // no extra
+  [[nodiscard]] std::uint64_t deferred_places() const { return deferred_places_; }
 
   [[nodiscard]] const ShowId& id() const { return id_; }
   [[nodiscard]] const Show::State& show() const { return show_; }
-  [[nodiscard]] std::uint64_t places() const { return place_count_; }
+  [[nodiscard]] std::uint64_t places() const { return place_count_; }  // with extras
   [[nodiscard]] bool has_ticket(std::uint64_t place) const { return places_.get(place).has_ticket; }
   [[nodiscard]] bool is_sold(std::uint64_t place) const {
     return places_.get(place).use == Use::sold;
@@ -88,7 +93,7 @@ class Inventory {
   };
   using Buyers = std::unordered_map<std::string, Buyer>;
   struct Place {
-    Buyers::value_type* buyer = nullptr;  // if held or sold
+    Buyers::value_type* buyer = nullptr;  // of a ticket that is held or sold
     OrderId order;                        // if held
     std::uint16_t category = 0;
     Use use = Use::free;
@@ -111,6 +116,7 @@ class Inventory {
     std::uint32_t tickets = 0;
     TimeMs deadline = 0;
     const Buyers::value_type* buyer = nullptr;
+    bool is_deferred = false;
   };
   // It counts towards its buyer's limit, while the place stays sold to its first buyer.
   struct ResaleOrder {
@@ -138,6 +144,8 @@ class Inventory {
   [[nodiscard]] bool is_held_back(std::uint64_t place) const;
   Answered<void> take_items(const Allocator::Hold& hold, const Taker& taker,
                             std::vector<Pick>& picks);
+  Answered<void> take_extras(const std::vector<WantedExtra>& extras, const Taker& taker,
+                             std::vector<Pick>& picks);
   [[nodiscard]] Answered<Pick> chosen(const WantedItem& item) const;
   std::vector<std::uint32_t> best(std::size_t quota, std::size_t count, bool together);
 
@@ -147,6 +155,8 @@ class Inventory {
   SeatPlan plan_;
   SeatPicker picker_;
   std::uint64_t place_count_ = 0;
+  std::uint64_t ticket_places_ = 0;
+  std::uint64_t deferred_places_ = 0;
   SparseArray<Place> places_;
   std::vector<Category> categories_;
   std::string free_seats_;           // see Availability

@@ -1,4 +1,4 @@
-// What a code or the box office changes about a new order: who may have it, and its prices. Pure.
+// The terms of a new order: who may have it, its deadline, and its prices. Pure.
 #pragma once
 
 #include <vector>
@@ -12,6 +12,13 @@ inline constexpr DurationMs late_counter_sales_ms_max = DurationMs{31} * 86'400'
 
 [[nodiscard]] bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold,
                                           TimeMs now);
+[[nodiscard]] TimeMs deadline_for(const Show::State& show, const Allocator::Hold& hold, TimeMs now);
+// The number of lines, and whether it may be paid later.
+[[nodiscard]] Answered<void> check_additions(const Inventory& inventory,
+                                             const Allocator::Hold& hold);
+[[nodiscard]] Answered<void> check_extra(const Show::Category& extra, const WantedExtra& wanted);
+// As the order keeps them. The box office may leave required ones out.
+[[nodiscard]] Answered<Answers> answers_for(const Show::State& show, const Allocator::Hold& hold);
 // A code must apply to one of the places, so that no use of it is wasted.
 [[nodiscard]] Answered<void> check_access(const Inventory& inventory, const Allocator::Hold& hold,
                                           const std::vector<Inventory::Pick>& picks, TimeMs now);

@@ -14,7 +14,9 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
   if (!stored->state) return std::shared_ptr<Stock>{};
   const Show::State& show = *stored->state;
   if (show.stage == Show::Stage::draft) return std::make_shared<Stock>(id, show, SeatPlan{});
-  if (known && known->inventory.show().stage != Show::Stage::draft) {
+  // The orders that are paid later are counted only if the show offered that when it was read.
+  if (known && known->inventory.show().stage != Show::Stage::draft &&
+      (!show.details.pay_later || known->inventory.show().details.pay_later)) {
     known->inventory.update(show);
     return known;
   }
@@ -45,6 +47,13 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
                                add_waiter) ||
       !are_orders_read)
     return failed_with(Failure::unavailable);
+  if (!show.details.pay_later) return stock;
+  for (const HeldOrder& held : stock->inventory.holds({std::nullopt, Show::places_max})) {
+    const auto order = stored_aggregate<Order>(journal, shard, held.id);
+    if (!order || !order->state) return failed_with(Failure::unavailable);
+    if (const PayLater* terms = order->state->pay_later(); terms && !terms->by_staff)
+      stock->inventory.note_deferred(held.id);
+  }
   return stock;
 }
 

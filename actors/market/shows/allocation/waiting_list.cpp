@@ -30,25 +30,27 @@ const WaitingList::Entry* WaitingList::find(const UserId& buyer) const {
 }
 
 std::optional<std::size_t> WaitingList::category_for(const Waiter::Wish& wish,
-                                                     const Inventory& inventory) {
+                                                     const Inventory& inventory, TimeMs now) {
   const auto& categories = inventory.show().categories;
+  const auto is_public = [&](std::size_t i) {
+    return !categories[i].is_hidden && !categories[i].extra && categories[i].is_in_window(now);
+  };
   const auto can_serve = [&](std::size_t i) {
-    return !categories[i].is_hidden && inventory.pickable_in(i) >= wish.quantity;
+    return is_public(i) && inventory.pickable_in(i) >= wish.quantity;
   };
   if (wish.category) return can_serve(*wish.category) ? wish.category : std::nullopt;
   for (std::size_t i = 0; i < categories.size(); ++i)
-    if ((categories[i].shares.empty() || categories[inventory.quota_of(i)].is_hidden) &&
-        can_serve(i))
+    if ((categories[i].shares.empty() || !is_public(inventory.quota_of(i))) && can_serve(i))
       return i;
   return std::nullopt;
 }
 
-const WaitingList::Entry* WaitingList::next_to_serve(const Inventory& inventory) const {
+const WaitingList::Entry* WaitingList::next_to_serve(const Inventory& inventory, TimeMs now) const {
   const Entry* next = nullptr;
   for (const auto& [kind, queue] : queues_) {
     if (next && next->wish.rank < queue.begin()->first) continue;
     const Entry& first = entries_.at(queue.begin()->second);
-    if (category_for(first.wish, inventory)) next = &first;
+    if (category_for(first.wish, inventory, now)) next = &first;
   }
   return next;
 }

@@ -35,11 +35,12 @@ class WaitingList {
   [[nodiscard]] bool has_room_for(const UserId& buyer) const {
     return size() < Allocator::waiters_max || find(buyer) != nullptr;
   }
-  [[nodiscard]] const Entry* next_to_serve(const Inventory& inventory) const;
+  [[nodiscard]] const Entry* next_to_serve(const Inventory& inventory, TimeMs now) const;
   [[nodiscard]] WaitingPlace place_for(const UserId& buyer, const Inventory& inventory) const;
   // A category that can fill the wish now.
   [[nodiscard]] static std::optional<std::size_t> category_for(const Waiter::Wish& wish,
-                                                               const Inventory& inventory);
+                                                               const Inventory& inventory,
+                                                               TimeMs now);
 
  private:
   using Kind = std::pair<std::optional<std::uint64_t>, std::uint64_t>;  // category, quantity

@@ -61,7 +61,8 @@ ProductionService::ProductionService(RemoteQueries& queries) : queries_(queries)
 
 Task<Seen<Production>> ProductionService::ask(ProductionId id, Production::Command command,
                                               AskOptions options) const {
-  if (!all_nodes_read_release_0_4()) return answered<Seen<Production>>(awaits_upgrade());
+  if (!all_nodes_read_release_0_4() || !all_nodes_read(command))
+    return answered<Seen<Production>>(awaits_upgrade());
   return ask_aggregate<Production>(queries_.door(), id, std::move(command), options);
 }
 

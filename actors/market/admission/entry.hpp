@@ -1,0 +1,29 @@
+// What a show's rules of entry mean at the door, and what staff learn about a scanned ticket.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/shows/show_summary.hpp"
+
+namespace usher {
+
+// Staff can admit a latecomer whose own date starts at most so long before or after theirs.
+inline constexpr DurationMs other_slot_ms_max = 24 * 3'600'000;
+
+// For a scan at this time. Categories without a rule are left out.
+[[nodiscard]] std::vector<Ticket::EntryTimes> entry_times(const ShowSummary& show, TimeMs at);
+// Whether the door of one show may admit latecomers of the other.
+[[nodiscard]] bool are_neighbouring_slots(const ShowSummary& door, const ShowSummary& other);
+
+struct HolderDetails {
+  Seen<Order> order;
+  std::vector<TicketRow>
+      others;  // the holder's further tickets for the show that have a valid code
+};
+// Of a sold ticket of a show. The caller has checked that the staff may scan it.
+Task<HolderDetails> holder_details(Invocation call, TicketId id, Ticket::State ticket);
+
+}  // namespace usher
