@@ -170,6 +170,8 @@ class Roles(SharedShop):
         code = f"codes/{owner.does('POST', 'codes', percentOff=10)['id']}"
         taxed = {"payment": "cash"} | places(owner.publish(taxRate=7))
         cash = f"orders/{owner.does('POST', 'box-office/sales', **taxed)['orderId']}"
+        reserved = owner.does("POST", "box-office/sales", **taxed | {"payment": "later"})
+        later = f"orders/{reserved['orderId']}"
         eventually("the invoice", lambda: "invoices" in owner.does("GET", f"{cash}/payment"))
         show = self.seated("shows", SHOW | {"categories": SEATED})
         owner.does("POST", f"shows/{show}/publish")
@@ -185,6 +187,18 @@ class Roles(SharedShop):
             "printOrder": (COUNTER, fixed("GET", f"{cash}/tickets.pdf")),
             "getCashReport": (COUNTER, fixed("GET", f"box-office/report{PERIOD}")),
             "listOwedAtBoxOffice": (COUNTER, fixed("GET", "box-office/owed")),
+            "listReservations": (COUNTER, fixed("GET", "box-office/reservations")),
+            "recordReceipt": (COUNTER, fixed("POST", f"{later}/receipts",
+                                             {"payment": "cash", "amount": 1})),
+            "recordPayback": (COUNTER, fixed("POST", f"{later}/paybacks")),
+            "moveDeadline": (COUNTER, fixed("PUT", f"{later}/pay-by", {"payBy": "2037-06-01"})),
+            "setAnswers": (COUNTER, fixed("PUT", f"{later}/answers", {"answers": {}})),
+            "getBankAccount": (SALES, fixed("GET", "seller/bank-account")),
+            "setBankAccount": (OWN, fixed("PUT", "seller/bank-account",
+                                          {"holder": "Theatre", "iban": "DE89370400440532013000"})),
+            "removeBankAccount": (OWN, fixed("DELETE", "seller/bank-account")),
+            "getBooks": (MANAGE, fixed("GET", "seller/books")),
+            "exportShowExtras": (SALES, fixed("GET", f"shows/{self.show}/extras.csv")),
             "moveBuyer": (COUNTER, fixed("POST", f"orders/{seated['orderId']}/move",
                                          {"moves": [{"from": old, "to": new}]})),
             "setOrderContact": (COUNTER, fixed("PUT", f"{cash}/contact", {"name": "Kim"})),

@@ -7,6 +7,7 @@
 #include "base/text.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/office_forms.hpp"
+#include "http/requests/order_additions.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace office_forms_fuzz {
@@ -51,6 +52,13 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     demand(sale->contact.email.find('\n') == std::string::npos);
     demand(read_contact(body) == sale->contact);
   }
+  if (const auto bank = read_bank_account(body); is_valid(bank))
+    demand(parse_iban(in_groups_of_four(bank->iban)) == bank->iban &&
+           bank->holder.find('\n') == std::string::npos);
+  if (const auto answers = read_answers(body); is_valid(answers))
+    for (const GivenAnswer& answer : *answers) check_text(answer.value, Question::text_length_max);
+  if (const auto receipt = read_receipt(body, {}); is_valid(receipt))
+    demand(receipt->amount >= Money{} && receipt->tender != Tender::complimentary);
   if (const auto moves = read_moves(body); is_valid(moves))
     demand(!moves->empty() && moves->size() <= Order::tickets_max);
   if (const auto details = read_invoice_details(body, {{}, "", "", "UTC"}); is_valid(details)) {

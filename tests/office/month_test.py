@@ -1,9 +1,12 @@
 """What a theatre needs to close its month."""
+import csv
+import time
 import unittest
 from datetime import datetime, timedelta, timezone
 
-from office_shop import OfficeShop
+from office_shop import OfficeShop, picked
 from person import places
+from program import clock_ahead, eventually
 
 
 class Month(OfficeShop):
@@ -25,6 +28,37 @@ class Month(OfficeShop):
         self.assertEqual([each["tax"] for each in self.documents(order, 2)], [4, -1.82])
         self.assertEqual(self.ann.refunded(ticket), 20)
 
+    def test_an_address_after_the_payment_brings_a_credit_note_and_a_new_invoice(self):
+        show = self.seller.publish(price=150, taxRate=7, addressAbove=250)
+        self.assertNotIn("needsAddress", self.sale(self.ben.hold(show)["id"]))
+        order = self.ann.book(show, 2)[0]["orderId"]
+        self.documents(order, 1)
+        self.assertTrue(self.sale(order)["needsAddress"])
+        path, firm = f"orders/{order}/contact", {"name": "Firm", "address": "Vienna"}
+        self.assert_refused(self.ann.call("PUT", path, **firm, country="Austria"),
+                            "invalid_contact", "country")
+        for _ in range(2):
+            self.ann.does("PUT", path, **firm, country="AT")
+            documents = self.documents(order, 3)
+        self.assertEqual([picked(each, "kind", "total", "buyerName") for each in documents],
+                         [["invoice", 300, ""], ["credit_note", -300, ""], ["invoice", 300, "Firm"]])
+        self.assertIn("Austria", self.printed(documents[2]))
+        self.assertNotIn("needsAddress", self.sale(order))
+        self.seller.does("POST", f"orders/{order}/refunds")
+        self.assertEqual(picked(self.documents(order, 4)[3], "corrects", "total", "buyerName"),
+                         [documents[2]["number"], -300, "Firm"])
+
+    def test_the_seller_keeps_a_resale_fee_until_the_show_is_cancelled(self):
+        show = self.seller.publish(price=30, taxRate=7, resaleFee=2)
+        [ticket] = self.ann.book(show)
+        self.ann.resell(ticket, 30)
+        bought = self.ben.buy(ticket["id"])
+        eventually("the refund", lambda: self.ann.refunded(ticket) == 28)
+        self.assertEqual([each["total"] for each in self.documents(ticket["orderId"], 2)], [30, -28])
+        self.seller.does("POST", f"shows/{show}/cancel")
+        eventually("both refunds",
+                   lambda: [self.ann.refunded(ticket), self.ben.refunded(bought)] == [30, 30])
+
     def test_the_doors_cash_can_be_entered_for_31_days_after_the_show(self):
         show = self.seller.publish()
         for days, answer in (1, "201"), (31, "201"), (32, "400 not_on_sale"):
@@ -34,6 +68,39 @@ class Month(OfficeShop):
             self.assertEqual(self.seller.tries("POST", "box-office/sales", payment="cash",
                                                **places(show)), answer, days)
         self.assertEqual(self.ann.tries_to_hold(show), "400 not_on_sale")
+
+
+class NewYearsEve(OfficeShop):
+    @classmethod
+    def start(cls, settings=None):
+        evening = datetime(2036, 1, 1, 2, 30, tzinfo=timezone.utc)  # 18:30 in Los Angeles
+        cls.program.environment = clock_ahead(int(evening.timestamp() - time.time()))
+        super().start(settings)
+
+    def test_every_report_can_count_a_sale_in_the_sellers_month(self):
+        zone = "America/Los_Angeles"
+        self.seller.does("PUT", "seller/invoice-details", timeZone=zone)
+        show = self.seller.publish(price=107, taxRate=7)
+        for order in self.ann.book(show)[0], self.sell(show):
+            self.documents(order["orderId"], 1)
+
+        def months(path):
+            return [each["month"] for each in self.seller.does("GET", f"seller/{path}")["test"]]
+
+        self.assertEqual([months("statements"), months(f"statements?timeZone={zone}")],
+                         [["2036-01"], ["2035-12"]])
+        [books] = self.seller.does("GET", "seller/books")["test"]
+        [tax] = self.seller.does("GET", "seller/tax-report?from=2035-12-01&to=2035-12-31")["test"]
+        self.assertEqual(picked(books, "month", "online", "boxOffice", "income", "tax"),
+                         ["2035-12", 107, 107, 200, 14])
+        self.assertEqual(picked(tax, "net", "tax"), [200, 14])
+        self.node.process.stop()
+        rows = list(csv.DictReader(self.program.run(
+            "ledger", "export", "--format", "csv", "--venue", "--time-zone", zone, "data"
+        ).splitlines()))
+        self.assertEqual({row["time"][:10] for row in rows}, {"2035-12-31"})
+        self.assertEqual([sum(float(row["amount"]) for row in rows if part in row["account"])
+                          for part in (":income:", ":liabilities:")], [-200, -14])
 
 
 if __name__ == "__main__":

@@ -85,7 +85,8 @@ Story search_for_sales(Shop& shop) {
   for (const ShowFacts& show : shop.books.shows) {
     std::set<OrderId> sold;
     for (const auto& [id, sale] : shop.books.sales)
-      if (sale.is_at_counter && sale.is_paid && sale.show == &show) sold.insert(id);
+      if (sale.is_at_counter && !sale.was_reserved && sale.is_paid && sale.show == &show)
+        sold.insert(id);
     std::set<OrderId> found;
     const auto rows =
         co_await attempt(shop.client.call(show.seller, search_orders, show.seller, name, any));

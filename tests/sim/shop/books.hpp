@@ -24,6 +24,11 @@ inline const std::string members_code = "MEMBERS";
 inline const std::string open_code = "SEVEN";
 inline constexpr std::uint64_t members_code_uses = 4;
 
+// The extras of the second seller's show. Wine is taxed only if the show is.
+inline constexpr Cents wine_price = 433;
+inline constexpr Cents wine_tax_percent = 25;
+inline constexpr Cents donation = 555;
+
 struct ShowFacts {
   ShowId id;
   UserId seller;
@@ -40,6 +45,9 @@ struct ShowFacts {
   Cents tax_percent = 0;  // without it there are no invoices
   bool adds_tax = false;
   Cents return_fee = 0;
+  Cents resale_fee = 0;
+  bool is_festival = false;
+  TimeMs early_until = 0;          // the end of the sale of its category Early
   bool are_prices_in_use = false;  // by an edit, or by the box office, which sells during a stop
 
   [[nodiscard]] Cents price_at(TimeMs time, const std::string& category) const {
@@ -67,6 +75,8 @@ struct Seat {
 };
 
 struct Line {
+  enum class Kind { ticket, extra, donation };
+
   TicketId ticket;
   Cents price = 0;
   Seat* seat = nullptr;
@@ -80,6 +90,7 @@ struct Line {
   bool goes_back = false;     // to the reseller, as soon as it is neither reserved nor used
   bool is_passed_on = false;  // it has gone back, so the buyer keeps the price after an appeal
   std::set<TicketId> moved_between = {};  // all its tickets, if the box office has moved it
+  Kind kind = Kind::ticket;
 };
 
 // An order that was placed. The fields from `is_paid` on change as its story goes on.
@@ -93,7 +104,10 @@ struct Sale {
   UserId reseller = {};
   std::string code = {};
   bool is_at_counter = false;
-  bool was_guests = false;  // until it joined the account of `buyer`
+  bool was_guests = false;    // until it joined the account of `buyer`
+  bool was_reserved = false;  // to be paid later
+  // Money that arrived and did not pay it. It has gone back, or become a part of the sale.
+  std::map<PaymentId, Cents> receipts = {};
 
   bool is_paid = false;
   TimeMs paid_at = 0;                     // when the buyer was told
@@ -112,6 +126,7 @@ struct Sale {
   bool is_busy = false;  // an episode is being played with them
 
   [[nodiscard]] Cents total() const;
+  [[nodiscard]] Cents tax_percent_of(const Line& line) const;
   [[nodiscard]] Sale& first() { return earlier ? earlier->first() : *this; }
   [[nodiscard]] Cents paid_back_at_counter() const;
   [[nodiscard]] Line& line_of(const TicketId& ticket);

@@ -57,6 +57,7 @@ OrderRequest any_order(Dice& dice, const ShowFacts& show) {
   if (dice.one_in(2)) wanted.items.push_back(any_item(dice, show));
   if (show.prices.contains("Member") && dice.one_in(3))
     wanted.code = dice.one_in(3) ? open_code : members_code;
+  if (show.is_festival) add_to_festival_order(dice, wanted);
   return wanted;
 }
 
@@ -90,12 +91,21 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, cons
   for (ShowFacts& show : shop.books.shows)
     if (show.id == order.show->id) sale.show = &show;
   sale.payee = sale.show->seller;
-  Cents net = 0;
+  std::map<Cents, Cents> nets;  // by tax rate
   for (const OrderedSeat& seat : order.show->seats) {
+    Line& line = sale.lines.emplace_back(Line{seat.ticket});
+    if (seat.category == "Wine") line.kind = Line::Kind::extra;
+    if (seat.category == "Fund") line.kind = Line::Kind::donation;
+    if (line.kind != Line::Kind::ticket) shop.count("ordered " + seat.category);
     // Added tax is rounded for all lines so far, so the whole order has it rounded once.
-    net += sale.show->total_at(order.placed_at, seat.category, code);
-    const Cents tax = sale.show->adds_tax ? (net * sale.show->tax_percent + 50) / 100 : 0;
-    sale.lines.push_back({seat.ticket, net + tax - sale.total()});
+    const Cents percent = sale.show->adds_tax ? sale.tax_percent_of(line) : 0;
+    const auto gross = [&] { return nets[percent] + (nets[percent] * percent + 50) / 100; };
+    const Cents before = gross();
+    nets[percent] += sale.show->total_at(order.placed_at, seat.category, code);
+    line.price = gross() - before;
+    shop.expect(seat.category != "Early" || order.placed_at < sale.show->early_until ||
+                    is_at_counter || order.resale,
+                "windows", "order " + id.hex() + " got an early bird too late");
     shop.expect(seat.category != "Member" || code == members_code || is_at_counter || order.resale,
                 "codes", "order " + id.hex() + " got a hidden category without its code");
   }

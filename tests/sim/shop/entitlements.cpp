@@ -23,6 +23,11 @@ Cents Sale::total() const {
   return sum;
 }
 
+Cents Sale::tax_percent_of(const Line& line) const {
+  if (!show || show->tax_percent == 0 || line.kind == Line::Kind::donation) return 0;
+  return line.kind == Line::Kind::extra ? wine_tax_percent : show->tax_percent;
+}
+
 Cents Sale::paid_back_at_counter() const {
   Cents sum = 0;
   for (const Line& line : lines) sum += is_at_counter && line.is_refunded ? line.price : 0;
@@ -30,6 +35,7 @@ Cents Sale::paid_back_at_counter() const {
 }
 
 Cents ShowFacts::total_at(TimeMs time, const std::string& category, const std::string& code) const {
+  if (category == "Wine" || category == "Fund") return category == "Wine" ? wine_price : donation;
   Cents price = price_at(time, category);
   if (code == members_code && (category == "Adult" || category == "Member"))
     price -= (price * 20 + 50) / 100;
@@ -62,7 +68,7 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
     if (line.is_refunded || line.is_passed_on)
       due += line.price - line.kept;
     else if (line.resale && mode == PayoutMode::off)
-      due += line.resale->total();
+      due += std::max<Cents>(0, line.resale->total() - (sale.show ? sale.show->resale_fee : 0));
   }
   return std::min(due, sale.total());
 }

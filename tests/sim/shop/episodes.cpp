@@ -23,6 +23,8 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
   const Dispute* dispute = latest_dispute(shop, sale);
   const bool is_decided = !dispute || dispute->status > Dispute::Status::open;
   std::vector<Choice> choices{{come_to_the_door, 4}, {transfer_ticket, 2}, {give_by_link, 2}};
+  if (sale.show) choices.push_back({give_address, 1});
+  if (sale.show && sale.show->is_festival) choices.push_back({come_on_two_days, 3});
   if (order_of_guest(sale.buyer)) choices.push_back({add_to_account, 12});
   if (dispute && dispute->status != Dispute::Status::won) choices.push_back({decide_dispute, 12});
   if (is_owed) choices.push_back({press_for_debt, 6});

@@ -21,7 +21,8 @@ Line& Sale::line_of(const TicketId& ticket) {
 
 bool JudgesBooks::admits(const Seat& seat) {
   Sale& last = *seat.chain.back();
-  return !last.is_cancelled() && !last.line_of(seat.ticket).has_ended;
+  const Line& line = last.line_of(seat.ticket);
+  return !last.is_cancelled() && !line.has_ended && line.kind == Line::Kind::ticket;
 }
 
 void JudgesBooks::complete(Sale& sale, std::optional<PaymentId> payment) {
@@ -99,7 +100,7 @@ void JudgesBooks::follow_late_win(Sale& sale, Line& line) {
     return;
   line.has_ended = line.goes_back = false;
   line.seat->has_come_back = true;
-  if (!line.seat->is_used)
+  if (!line.seat->is_used && line.kind == Line::Kind::ticket)
     ++mails[{MailKind::ticket_reinstated, line.seat->holder, line.ticket.hex()}];
 }
 

@@ -20,7 +20,7 @@ Task<Seen<Invoicer>> set_invoice_details(Invocation call) {
   return call.market.invoices.ask(call.user(), set, call.ask_options());
 }
 
-Task<Page<DocumentSummary>> all_documents(Invocation call) {
+Task<Page<RatedDocument>> all_documents(Invocation call) {
   const SellerPeriod always{call.user(), 0, std::numeric_limits<TimeMs>::max()};
   return call.market.invoices.documents_in(always, PageRequest{5'000, {}});
 }
@@ -31,9 +31,9 @@ Task<Done> try_to_issue(Invocation call, std::uint64_t history) {
   co_return Done{};
 }
 
-void expect_numbers(Shop& shop, const UserId& seller, const std::vector<DocumentSummary>& all) {
+void expect_numbers(Shop& shop, const UserId& seller, const std::vector<RatedDocument>& all) {
   std::map<std::string, std::multiset<int>> series;
-  for (const DocumentSummary& document : all) {
+  for (const auto& [document, rates] : all) {
     const std::size_t split = document.number.size() - number_digits;
     series[document.number.substr(0, split)].insert(std::stoi(document.number.substr(split)));
     const std::pair content{document.order, document.gross.minor};
@@ -47,20 +47,33 @@ void expect_numbers(Shop& shop, const UserId& seller, const std::vector<Document
   }
 }
 
+Cents tax_in(Cents gross, Cents percent) {
+  return (2 * gross * percent + 100 + percent) / (2 * (100 + percent));
+}
+
 // A reseller who is paid by payout issues no invoice.
 void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
   const bool is_billed = sale.is_paid && sale.show && sale.show->tax_percent > 0 &&
                          (!sale.earlier || shop.books.mode == PayoutMode::off);
   const Cents right = is_billed ? shop.books.staying(sale) : 0;
-  const Cents percent = is_billed ? sale.show->tax_percent : 0;
-  const Cents tax = (2 * right * percent + 100 + percent) / (2 * (100 + percent));
+  // The tax is exact if all stays. Otherwise it lies between those of the lines' rates.
+  std::map<Cents, Cents> by_rate;
+  for (const Line& line : sale.lines) by_rate[sale.tax_percent_of(line)] += line.price;
+  Cents least = tax_in(right, by_rate.begin()->first);
+  Cents most = tax_in(right, by_rate.rbegin()->first);
+  if (right == sale.total()) {
+    least = 0;
+    for (const auto& [percent, gross] : by_rate) least += tax_in(gross, percent);
+    most = least;
+  }
   // The tax of a part is rounded for each of its lines.
   const auto slack = right == 0 || right == sale.total() ? 0 : std::ssize(sale.lines);
-  shop.expect(billed.gross == right && std::abs(billed.tax - tax) <= slack, "invoices",
+  shop.expect(billed.gross == right && billed.tax >= least - slack && billed.tax <= most + slack,
+              "invoices",
               "order " + sale.id.hex() + " is billed " + std::to_string(billed.gross) +
                   " with tax " + std::to_string(billed.tax) + " instead of " +
-                  std::to_string(right) + " with " + std::to_string(tax) +
-                  shop.notes[sale.first().id]);
+                  std::to_string(right) + " with " + std::to_string(least) + " to " +
+                  std::to_string(most) + shop.notes[sale.first().id]);
 }
 
 }  // namespace
@@ -82,7 +95,7 @@ Story compare_invoices(Shop& shop) {
   for (const ShowFacts& show : shop.books.shows) {
     const auto page = co_await attempt(shop.client.call(show.seller, all_documents));
     expect_numbers(shop, show.seller, page.value().rows);
-    for (const DocumentSummary& document : page->rows) {
+    for (const auto& [document, rates] : page->rows) {
       billed[document.order].gross += document.gross.minor;
       billed[document.order].tax += document.tax.minor;
       shop.count(document.gross < Money{} ? "credit note" : "invoice");

@@ -42,6 +42,10 @@ Expected expected_of(Shop& shop) {
     expected.payees[sale.payee] += due.payee;
   }
   for (const auto& [id, sale] : shop.books.sales) {
+    for (const auto& [payment, amount] : sale.receipts) {
+      expected.shop.add(counter_sales, amount);
+      expected.shop.add(counter_refunds, -amount);
+    }
     if (!sale.is_at_counter || !sale.is_paid) continue;
     expected.shop.add(counter_sales, sale.total());
     expected.shop.add(counter_refunds, -sale.paid_back_at_counter());

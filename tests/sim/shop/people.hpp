@@ -45,6 +45,18 @@ Story compare_cash_report(Shop& shop);
 Story look_up_moved_seats(Shop& shop);
 Story repeat_cash_refunds(Shop& shop);
 
+// ---- reservations.cpp
+Story reserve_for_later(Shop& shop);
+Story look_up_receipts(Shop& shop);  // after a restore
+
+// ---- festival.cpp
+void make_festival(Shop& shop, ShowFacts& show, Show::Details& details);
+void add_festival_categories(const ShowFacts& show, std::vector<Show::Category>& all);
+void add_to_festival_order(Dice& dice, OrderRequest& wanted);
+Story come_on_two_days(Shop& shop, Sale& sale);
+Story give_address(Shop& shop, Sale& sale);
+Story compare_festival(Shop& shop);
+
 // ---- invoices.cpp
 Story enter_invoice_details(Shop& shop);
 Story issue_invoices(Shop& shop);

@@ -29,7 +29,8 @@ Story undo_restored_scans(Shop& shop) {
   for (const Seat& seat : shop.books.seats)
     if (seat.is_used) used.insert(seat.ticket);
   for (const Seat& seat : shop.books.seats)
-    if (seat.was_used && !used.contains(seat.ticket)) co_await take_scan_back(shop, seat);
+    for (int day = 0; day < 2 && seat.was_used && !used.contains(seat.ticket); ++day)
+      co_await take_scan_back(shop, seat);
   co_return Done{};
 }
 

@@ -101,6 +101,7 @@ Story refund_tickets(Shop& shop, Sale& sale) {
 }
 
 Cents kept_by(const RefundRequest& request, const Sale& sale, const Line& line) {
+  if (request.by_holder && line.kind != Line::Kind::ticket) return 0;
   if (request.by_holder) return std::min(line.price, sale.show->return_fee);
   return request.amount ? line.price - request.amount->minor : 0;
 }
@@ -124,7 +125,7 @@ Story refund_ticket_in_part(Shop& shop, Sale& sale) {
 // Sometimes the ticket is given away or scanned at the same time.
 Story return_ticket(Shop& shop, Sale& sale) {
   Line& line = any_line(shop, sale);
-  if (!sale.show || line.price == 0) co_return Done{};
+  if (!sale.show || line.price == 0 || line.kind != Line::Kind::ticket) co_return Done{};
   RefundRequest request{shop.new_id<RefundId>(), sale.buyer, std::vector<TicketId>(1, line.ticket)};
   request.by_holder = true;
   shop.books.new_seller_refunds.insert(request.id);
@@ -141,6 +142,11 @@ Story return_ticket(Shop& shop, Sale& sale) {
       "returns",
       "a ticket was returned that was used or not the buyer's" + shop.notes[sale.first().id]);
   line.kept = kept_by(request, sale, line);
+  const bool was_last = std::ranges::all_of(sale.lines, [&](const Line& each) {
+    return &each == &line || each.kind != Line::Kind::ticket || each.has_ended;
+  });
+  for (const Line& each : sale.lines)
+    if (was_last && each.kind == Line::Kind::extra) request.tickets.push_back(each.ticket);
   shop.books.refund_tickets(sale, request.tickets);
   co_return Done{};
 }

@@ -16,7 +16,7 @@ seed(debt_is_not_retried "const DurationMs after_refusal_ms" "if (BUG) return fa
 seed(resale_covers_nothing "return std::min(shortfall_of_line(" "if (BUG) return {}; RIGHT")
 seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")
 seed(used_resale_is_refunded "return Rejection::resale_used;" "if (!BUG) RIGHT")
-seed(refund_has_no_credit_note "return difference != 0;" "if (BUG) return false; RIGHT")
+seed(refund_has_no_credit_note "return due != invoiced_total(order)" "if (BUG) return false; RIGHT")
 
 # Payouts
 seed(shop_advances_refunds "refund.awaits_cover = true;" "if (!BUG) RIGHT")
@@ -27,6 +27,6 @@ seed(blocked_payee_is_paid "standing.is_blocked ||" "(standing.is_blocked && !BU
 
 # The door
 seed(any_code_admits "ticket.valid_code() != check_in.code" "!BUG && RIGHT")
-seed(first_scan_is_ignored "if (ticket.admission) return unchanged();"
-     "if (ticket.admission && !BUG) return unchanged();")
+seed(first_scan_is_ignored "ticket.admission_on(day) || ticket.was_admitted_by"
+     "(ticket.admission_on(day) && !BUG) || ticket.was_admitted_by")
 seed(dispute_allows_resale "return Ticket::Restriction::dispute;" "if (!BUG) RIGHT")

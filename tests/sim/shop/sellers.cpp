@@ -24,7 +24,10 @@ std::vector<Show::Category> categories_of(const ShowFacts& show, std::uint64_t s
   const auto price = [&](const char* name) { return Money{show.prices.at(name)}; };
   std::vector<Show::Category> all{{"Standing", price("Standing"), standing, ""},
                                   {"Guest", price("Guest"), {}, "Standing"}};
-  if (!show.prices.contains("Adult")) return all;
+  if (show.is_festival) {
+    add_festival_categories(show, all);
+    return all;
+  }
   all.push_back({"Adult", price("Adult"), {}, ""});
   all.push_back({"Child", price("Child"), {}, "Adult"});
   all.push_back({"Member", price("Member"), {}, "Standing", true});
@@ -138,7 +141,8 @@ Story put_on_show(Shop& shop, bool is_seated) {
   if (is_seated) show.prices["Child"] = dice.between(600, 800);
   if (is_seated) show.prices["Member"] = dice.between(400, 600);
   if (is_seated || dice.one_in(2)) add_tax_and_fee(dice, show, details);
-  show.return_fee = is_seated ? 150 : 0;
+  if (!is_seated) make_festival(shop, show, details);
+  show.return_fee = 150;
   details.returns = Show::ReturnTerms{0, {show.return_fee}};
 
   const Show::Create create{show.seller, details, categories_of(show, 12)};

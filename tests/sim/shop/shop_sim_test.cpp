@@ -34,6 +34,10 @@ const std::vector<std::string> counted_cases{
     // codes, the box office, invoices and messages
     "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
     "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",
+    // extras, entry and paying later
+    "ordered Wine", "ordered Fund", "admitted on two days", "new invoice requested",
+    "reserved by staff", "reserved online", "paid by transfer", "receipt paid back",
+    "mail payment_reminder", "mail reservation_lapsed",
     // refunds
     "ordered by a guest", "order claimed", "gift accepted", "gift withdrawn", "address changed",
     "void ticket relisted", "whole refund", "ticket refunded", "amount refunded", "voided",
