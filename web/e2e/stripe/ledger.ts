@@ -165,6 +165,7 @@ export class Ledger {
       ...this.common('re', { amount, currency: charge.currency }),
       object: 'refund',
       status: !isFunded || find(this.cardsById, charge.id).pendingRefund ? 'pending' : 'succeeded',
+      pending_reason: isFunded ? undefined : 'insufficient_funds',
       charge: charge.id,
       payment_intent: charge.payment_intent,
       metadata: (params.metadata || {}) as Metadata,
@@ -179,7 +180,7 @@ export class Ledger {
   }
 
   completeRefund(refund: Refund): void {
-    this.update(refund, { status: 'succeeded' }, 'refund.updated');
+    this.update(refund, { status: 'succeeded', pending_reason: undefined }, 'refund.updated');
   }
 
   /** The bank returns a refund. The money goes to the platform: a reversed transfer stays reversed. */

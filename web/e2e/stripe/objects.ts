@@ -34,7 +34,7 @@ export interface Charge
   application_fee?: string;
 }
 
-export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadata' | 'failure_reason'> {
+export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadata' | 'failure_reason' | 'pending_reason'> {
   charge: string;
   payment_intent: string | null;
   transfer_reversal: string | null;

@@ -3,9 +3,9 @@ import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { operator_token, shopBinary } from './node';
 
-export async function exportJournal(nodeUrl: string): Promise<string> {
+export async function exportJournal(nodeUrl: string, ...flags: string[]): Promise<string> {
   const env = { ...process.env, USHER_OPERATOR_TOKEN: operator_token };
-  return (await promisify(execFile)(shopBinary(), ['ledger', 'export', '--node', nodeUrl, '--format', 'hledger'], { env })).stdout;
+  return (await promisify(execFile)(shopBinary(), ['ledger', 'export', '--node', nodeUrl, '--format', 'hledger', ...flags], { env })).stdout;
 }
 
 /** What `hledger check` objects to, or '' if nothing. Each balance is in cents of a euro, and includes the subaccounts. */

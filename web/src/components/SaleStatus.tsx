@@ -11,6 +11,8 @@ import { disputeStates, refundStates } from '@/lib/saleStates';
 const owedReasons = () => ({
   underWay: t`The refund is under way, and has not been sent yet.`,
   awaitsCover: t`It is sent as soon as the seller’s money covers it, or when the operator pays it.`,
+  awaitsFunds: t`The shop’s balance at Stripe is too low for it. Stripe sends it once the operator has topped the balance up.`,
+  atCounter: t`Contact the box office to get it back.`,
   disputed: t`The payment is disputed, so the refund waits for the bank’s decision.`,
   chargedBack: t`The card takes no refund after a chargeback. The debt is recorded, and the operator has to pay it in another way.`,
   unsent: t`It could not be sent yet. The debt is recorded, and the operator can see it. The shop will try again.`,
@@ -36,7 +38,9 @@ const refundSources = () => ({
 // The shop repeats a refund that failed. Only the latest of its own attempts is of interest, and only while something is owed.
 const shownRefunds = ({ refunds, owed }: Sale): Refund[] => refunds.filter(({ source, status }, index) => source !== 'automatic' || status !== 'failed' || (owed > 0 && index === refunds.length - 1));
 
-function whyOwed({ refunds, disputes }: Sale): keyof ReturnType<typeof owedReasons> {
+function whyOwed({ refunds, disputes, boxOffice, payLater }: Sale): keyof ReturnType<typeof owedReasons> {
+  if (boxOffice ?? payLater?.receipts.length) return 'atCounter';
+  if (refunds.some(({ awaitsFunds }) => awaitsFunds)) return 'awaitsFunds';
   if (refunds.some(({ awaitsCover }) => awaitsCover)) return 'awaitsCover';
   if (refunds.some(({ status }) => status === 'requested' || status === 'pending')) return 'underWay';
   if (disputes.some(({ status }) => status === 'open')) return 'disputed';

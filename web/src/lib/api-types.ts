@@ -1480,7 +1480,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Admit a ticket once. */
+        /** Admit a ticket once, or once a day if its category says so. */
         post: operations["checkIn"];
         delete?: never;
         options?: never;
@@ -1942,6 +1942,26 @@ export interface paths {
          *     A refunded sale keeps its line. docs/reference/audience.md lists the columns.
          */
         get: operations["exportShowSales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/extras.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The extras and donations of paid orders, for the seller. */
+        get: operations["exportShowExtras"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2738,7 +2758,7 @@ export interface paths {
         put?: never;
         /**
          * Sell tickets for cash or at an outside terminal, or give them away.
-         * @description The order is complete at once. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+         * @description The order is complete at once, unless `payment` is `later`. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
          */
         post: operations["sellAtBoxOffice"];
         delete?: never;
@@ -2784,6 +2804,100 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/box-office/reservations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The unpaid orders that are to be paid later, by their deadline.
+         * @description Record the money that arrives with `POST /api/orders/{id}/receipts`.
+         */
+        get: operations["listReservations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/receipts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record money that has arrived for an order that is paid later.
+         * @description The order is complete when one way of paying adds up to its total. Money that comes too late, or is more than the total, is owed to the buyer. Send an Idempotency-Key, so that a retry records nothing twice.
+         */
+        post: operations["recordReceipt"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/paybacks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Record that staff have paid back all that the order owes of money that they took. */
+        post: operations["recordPayback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/pay-by": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Change the deadline of an order that is paid later. */
+        put: operations["moveDeadline"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/answers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Replace an order's answers.
+         * @description For the buyer until the show begins, and for the box office at any time.
+         */
+        put: operations["setAnswers"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/orders/{id}/move": {
         parameters: {
             query?: never;
@@ -2814,7 +2928,7 @@ export interface paths {
         get?: never;
         /**
          * Set an order's name and billing address.
-         * @description For the buyer, or for the box office if it made the sale. It replaces all four fields. `email` counts only for a sale of the box office, where a new address gets the tickets with new codes. An invoice never changes, so a buyer sets the address before paying.
+         * @description For the buyer, or for the box office if it made the sale. It replaces all fields. `email` counts only for a sale of the box office, where a new address gets the tickets with new codes. If an invoice has another address, a credit note and a new invoice follow.
          */
         put: operations["setOrderContact"];
         post?: never;
@@ -2844,6 +2958,28 @@ export interface paths {
         put: operations["setInvoiceDetails"];
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/bank-account": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The account to which buyers transfer money. */
+        get: operations["getBankAccount"];
+        /**
+         * Enter or change it.
+         * @description Only an owner may do this, after a recent sign-in, and the owners are told. Orders that were placed before keep the account that they name.
+         */
+        put: operations["setBankAccount"];
+        post?: never;
+        /** Stop offering bank transfers. */
+        delete: operations["removeBankAccount"];
         options?: never;
         head?: never;
         patch?: never;
@@ -3145,6 +3281,23 @@ export interface paths {
         };
         /** The signed-in seller's statements, by month. */
         get: operations["getSellerStatements"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/books": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's income and tax, by month. */
+        get: operations["getBooks"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3886,7 +4039,7 @@ export interface paths {
          * Settle with all payees now.
          * @description Does what the shop does every `payments.payout_every`: it collects the payees' debts, and transfers
          *     what is due. It releases no held money. A payee whose last transfer was refused is still paused.
-         *     Without Connect the answer is 400 `connect_disabled`.
+         *     Without Connect, and with no payee left to pay, the answer is 400 `connect_disabled`.
          */
         post: operations["runPayouts"];
         delete?: never;
@@ -4491,6 +4644,11 @@ export interface components {
          *     - `invalid_second_factor`: The code is wrong or was already used.
          *     - `second_factor_missing`: The organisation requires a second factor of its members.
          *     - `not_returnable`: The show's terms do not let the buyer return these tickets.
+         *     - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
+         *     - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
+         *     - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
+         *     - `not_payable_later`: The order or the show does not allow paying later.
+         *     - `outside_entry_time`: The ticket does not admit at this time. Staff can override that with `late`.
          *     - `invitation_for_another`: The invitation is for another address.
          *     - `allowance_used_up`: A seller who waits for approval has used up the day's invitations or bytes.
          *     - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
@@ -4642,7 +4800,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link and health_failed, operator_added, operator_removed. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link, health_failed, operator_added, operator_removed, reservation, payment_reminder and reservation_lapsed. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -4828,6 +4986,10 @@ export interface components {
             /** @description Present if the waiting list placed the order. */
             offer?: boolean;
             showCancelled?: boolean;
+            /** @description One for each unit. Absent if there are none. */
+            extras?: components["schemas"]["OrderedExtra"][];
+            /** @description Present if it was placed to be paid later. */
+            paysLater?: boolean;
         };
         Payment: {
             id: components["schemas"]["Id"];
@@ -4862,6 +5024,10 @@ export interface components {
             awaitsCover?: boolean;
             /** @description Present if the operator paid it outside the gateway. */
             inAnotherWay?: boolean;
+            /** @description The extras that it returns. Absent if there are none. */
+            extraIds?: components["schemas"]["Id"][];
+            /** @description Present while the shop's balance at the gateway is too low for it. */
+            awaitsFunds?: boolean;
         };
         Sale: {
             orderId: components["schemas"]["Id"];
@@ -4988,6 +5154,12 @@ export interface components {
                 /** @description Present while a lost dispute is under appeal. */
                 underAppeal?: boolean;
             }[];
+            /** @description One for each unit. Absent if there are none. */
+            extras?: components["schemas"]["OrderedExtra"][];
+            payLater?: components["schemas"]["PayLater"];
+            answers?: components["schemas"]["Answer"][];
+            /** @description Present if the invoice should name its buyer, who has given no address. */
+            needsAddress?: boolean;
         };
         CodeForm: {
             /** @description At least four characters. Case, accents, blanks and dashes are ignored. Without it, the shop makes one up. */
@@ -5037,13 +5209,15 @@ export interface components {
             createdAt: string;
         };
         /** @enum {string} */
-        BoxOfficePayment: "cash" | "terminal" | "complimentary";
+        BoxOfficePayment: "cash" | "terminal" | "complimentary" | "transfer";
         Contact: {
             name?: string;
             email?: string;
             /** @description The postal address, in at most six lines. */
             address?: string;
             taxId?: string;
+            /** @description Of the address, as a code of two letters (ISO 3166-1). */
+            country?: string;
         };
         BoxOfficeSale: {
             showId?: components["schemas"]["Id"];
@@ -5055,13 +5229,27 @@ export interface components {
                 together?: boolean;
                 ticketIds?: components["schemas"]["Id"][];
             }[];
-            payment: components["schemas"]["BoxOfficePayment"];
+            /**
+             * @description `later` makes a reservation.
+             * @enum {string}
+             */
+            payment: "cash" | "terminal" | "complimentary" | "later";
             code?: string;
             name?: string;
             email?: string;
             /** @description The postal address, in at most six lines. */
             address?: string;
             taxId?: string;
+            /** @description Of the address, as a code of two letters (ISO 3166-1). */
+            country?: string;
+            extras?: components["schemas"]["WantedExtra"][];
+            answers?: components["schemas"]["GivenAnswers"];
+            /** @description One for each ticket, in the order of the request. */
+            ticketAnswers?: components["schemas"]["GivenAnswers"][];
+            /** @description With `later`: a local date or time. By default in two weeks, or at the start of the show. */
+            payBy?: string;
+            /** @description With `later`: issue the invoice before the payment. */
+            invoice?: boolean;
         };
         CashReportLine: {
             /** Format: date */
@@ -5098,6 +5286,8 @@ export interface components {
             note?: string;
             /** @description For the dates of documents and reports. */
             timeZone?: string;
+            /** @description Of the address, as a code of two letters (ISO 3166-1). */
+            country?: string;
         };
         InvoiceDetails: {
             name: string;
@@ -5106,6 +5296,8 @@ export interface components {
             prefix: string;
             note: string;
             timeZone: string;
+            /** @description Of the address, as a code of two letters (ISO 3166-1). */
+            country?: string;
         };
         /** @description The amounts of a credit note are negative. */
         Invoice: {
@@ -5115,7 +5307,7 @@ export interface components {
             orderId: components["schemas"]["Id"];
             /** Format: date-time */
             issuedAt: string;
-            /** @description The number of the invoice that a credit note corrects. */
+            /** @description The number of the invoice that it corrects or replaces. */
             corrects?: string;
             /** @description May be empty. */
             buyerName: string;
@@ -5126,6 +5318,13 @@ export interface components {
             total: number;
             /** @description Of the PDF. */
             url: string;
+            /** @description Present if some lines have another rate than `taxRate`. Donations have none. */
+            rates?: {
+                taxRate: number | null;
+                net: number;
+                tax: number;
+                total: number;
+            }[];
         };
         TaxReportLine: {
             taxRate: number;
@@ -5144,6 +5343,11 @@ export interface components {
             pending: boolean;
             live: components["schemas"]["TaxReportLine"][];
             test: components["schemas"]["TaxReportLine"][];
+            /** @description Present if the documents include donations. */
+            donations?: {
+                live: number;
+                test: number;
+            };
         };
         Shop: {
             name: string;
@@ -5224,6 +5428,10 @@ export interface components {
             taxRate?: number;
             /** @description The part of the total that is tax. */
             tax?: number;
+            /** @description One for each unit. Absent if there are none. */
+            extras?: components["schemas"]["OrderedExtra"][];
+            /** @description Present if it was placed to be paid later. */
+            paysLater?: boolean;
         };
         OrderPeople: {
             order: components["schemas"]["FoundOrder"];
@@ -5273,6 +5481,9 @@ export interface components {
             orderNumber: components["schemas"]["OrderNumber"];
             /** @description Empty if the buyer gave none or it was erased. */
             name: string;
+            /** @description Without consents. */
+            answers?: components["schemas"]["Answer"][];
+            extras?: components["schemas"]["ExtraToHandOut"][];
         };
         MessageForm: {
             subject: string;
@@ -5333,6 +5544,145 @@ export interface components {
             hidden?: boolean;
             /** @description In an edit, the name that the category has had so far. */
             formerName?: string;
+            /** @description A local time within the sale of the show. The box office ignores it. */
+            saleOpensAt?: string | null;
+            saleClosesAt?: string | null;
+            /** @enum {string|null} */
+            entry?: "once" | "daily" | "window" | null;
+            /** @description With `window`: how long before the start it admits. At most 1440. */
+            entryMinutesBefore?: number | string | null;
+            /** @description Likewise after the start. */
+            entryMinutesAfter?: number | string | null;
+        };
+        ExtraForm: {
+            name: string;
+            /** @description Required, except for a donation, where it is the suggested amount. */
+            price?: number | string;
+            /** @description Its quota, by default and at most 30000. */
+            capacity?: number | string | null;
+            /** @description By default that of the show. */
+            taxRate?: number | string | null;
+            /** @description The buyer chooses its amount. It has no tax. */
+            donation?: boolean;
+            hidden?: boolean;
+            /** @description A local time within the sale of the show. The box office ignores it. */
+            saleOpensAt?: string | null;
+            saleClosesAt?: string | null;
+            formerName?: string;
+        };
+        /** @enum {string} */
+        QuestionKind: "text" | "choice" | "yes_no" | "name" | "consent";
+        QuestionForm: {
+            /** @description Keep it when you reword the question. By default it is made from the text. */
+            id?: string;
+            kind?: components["schemas"]["QuestionKind"];
+            text: string;
+            /** @description A name is always asked for each ticket. */
+            perTicket?: boolean;
+            /** @description A consent cannot be required. */
+            required?: boolean;
+            /** @description For a choice. */
+            options?: string[];
+        };
+        Question: {
+            id: string;
+            kind: components["schemas"]["QuestionKind"];
+            text: string;
+            perTicket: boolean;
+            required: boolean;
+            options?: string[];
+        };
+        /** @description By the IDs of their questions. */
+        GivenAnswers: {
+            [key: string]: string | boolean;
+        };
+        Answer: {
+            questionId: string;
+            /** @description As it read when it was answered. */
+            question: string;
+            kind: components["schemas"]["QuestionKind"];
+            /** @description `yes` or `no` for those kinds. */
+            answer: string;
+            ticketId?: components["schemas"]["Id"];
+        };
+        WantedExtra: {
+            name: string;
+            /** @description By default 1. */
+            quantity?: number | string;
+            /** @description For a donation. */
+            amount?: number | string;
+        };
+        OrderedExtra: {
+            /** @description A refund names it in `ticketIds`. */
+            id: components["schemas"]["Id"];
+            name: string;
+            price: number;
+            taxRate?: number;
+            donation?: boolean;
+            /** @enum {string} */
+            status: "unpaid" | "valid" | "void" | "relisted" | "resold";
+        };
+        ExtraToHandOut: {
+            name: string;
+            quantity: number;
+        };
+        /** @description Present if its category has a rule of entry. */
+        EntryTimes: {
+            /** Format: date-time */
+            from: string;
+            /** Format: date-time */
+            until: string;
+            /** @description It admits once on each day. */
+            daily: boolean;
+            /** Format: date-time */
+            dayEndsAt?: string;
+        };
+        BankAccount: {
+            holder: string;
+            iban: string;
+            bic?: string;
+        };
+        PayLater: {
+            /** Format: date-time */
+            payBy: string;
+            byStaff: boolean;
+            /** @description For a bank transfer (ISO 11649). */
+            reference: string;
+            /** @description What is still to be transferred. */
+            due: number;
+            bank?: components["schemas"]["BankAccount"];
+            /** @description Money that has arrived and has not paid the order. */
+            receipts: {
+                payment: components["schemas"]["BoxOfficePayment"];
+                amount: number;
+                /** Format: date-time */
+                at: string;
+            }[];
+        };
+        BooksMonth: {
+            month: string;
+            /** @description Sales less refunds, with tax. */
+            online: number;
+            /** @description Likewise. It includes bank transfers. */
+            boxOffice: number;
+            /** @description How much the open invoices have grown. */
+            unpaid: number;
+            tax: number;
+            /** @description The first three amounts less the tax. */
+            income: number;
+            /** @description At the end of the month. */
+            openInvoices: number;
+            /** @description This field and the next two are only for a venue's own shop. */
+            gatewayFees?: number;
+            paidToBank?: number;
+            /** @description At the end of the month. */
+            atGateway?: number;
+        };
+        Books: {
+            currency: string;
+            timeZone: string;
+            live: components["schemas"]["BooksMonth"][];
+            test: components["schemas"]["BooksMonth"][];
         };
         ShowForm: {
             title?: string;
@@ -5374,6 +5724,16 @@ export interface components {
             /** @description By default false, which adds the fee to the price. */
             feeIncluded?: boolean;
             categories?: components["schemas"]["CategoryForm"][];
+            extras?: components["schemas"]["ExtraForm"][];
+            questions?: components["schemas"]["QuestionForm"][];
+            /** @description Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts. */
+            payLaterDays?: number | string | null;
+            /** @description How many tickets may be reserved in that way at a time. */
+            payLaterPlaces?: number | string | null;
+            /** @description What the seller keeps from the refund for a resale. Not with payouts. */
+            resaleFee?: number | string | null;
+            /** @description A larger order is asked for an invoice address. */
+            addressAbove?: number | string | null;
         };
         ShowCategory: {
             name: string;
@@ -5398,6 +5758,23 @@ export interface components {
             available?: number;
             /** @description The wheelchair and companion places among them, which have to be chosen. Absent if there are none. */
             accessible?: number;
+            saleOpensAt?: string | null;
+            saleOpensAtUtc?: string | null;
+            saleClosesAt?: string | null;
+            saleClosesAtUtc?: string | null;
+            /** @description Present if it has a sale window of its own. It says whether that is open. */
+            onSale?: boolean;
+            /**
+             * @description Absent if a ticket admits once at any time.
+             * @enum {string}
+             */
+            entry?: "daily" | "window";
+            entryMinutesBefore?: number;
+            entryMinutesAfter?: number;
+            /** @description Present for a donation. Its price is a suggestion. */
+            donation?: boolean;
+            /** @description Present for an extra with a rate of its own. */
+            taxRate?: number;
         };
         /** @description The paths of two JPEG files. They change when the picture does. */
         Picture: {
@@ -5481,6 +5858,15 @@ export interface components {
                 maxTickets: number | null;
             };
             categories: components["schemas"]["ShowCategory"][];
+            /** @description Absent if there are none. */
+            extras?: components["schemas"]["ShowCategory"][];
+            /** @description Absent if there are none. */
+            questions?: components["schemas"]["Question"][];
+            /** @description Present if buyers may pay later. */
+            payLaterDays?: number;
+            payLaterPlaces?: number;
+            resaleFee?: number;
+            addressAbove?: number;
         };
         /** @enum {string} */
         SeatKind: "ordinary" | "wheelchair" | "companion" | "unsold";
@@ -5535,6 +5921,16 @@ export interface components {
             /** @description By default false, which adds the fee to the price. */
             feeIncluded?: boolean;
             categories?: components["schemas"]["CategoryForm"][];
+            extras?: components["schemas"]["ExtraForm"][];
+            questions?: components["schemas"]["QuestionForm"][];
+            /** @description Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts. */
+            payLaterDays?: number | string | null;
+            /** @description How many tickets may be reserved in that way at a time. */
+            payLaterPlaces?: number | string | null;
+            /** @description What the seller keeps from the refund for a resale. Not with payouts. */
+            resaleFee?: number | string | null;
+            /** @description A larger order is asked for an invoice address. */
+            addressAbove?: number | string | null;
         };
         /**
          * @description What was last asked for all dates.
@@ -5607,6 +6003,15 @@ export interface components {
             categories?: components["schemas"]["ShowCategory"][];
             /** @description By their start. */
             dates: components["schemas"]["ProductionDate"][];
+            /** @description Absent if there are none. */
+            extras?: components["schemas"]["ShowCategory"][];
+            /** @description Absent if there are none. */
+            questions?: components["schemas"]["Question"][];
+            /** @description Present if buyers may pay later. */
+            payLaterDays?: number;
+            payLaterPlaces?: number;
+            resaleFee?: number;
+            addressAbove?: number;
         };
         /** @enum {string} */
         Role: "owner" | "manager" | "editor" | "box_office" | "door";
@@ -5802,6 +6207,7 @@ export interface components {
             categories: components["schemas"]["CategorySales"][];
             intervalMs: number;
             timeline: components["schemas"]["SalesInterval"][];
+            extras?: components["schemas"]["CategorySales"][];
         };
         SalesSum: {
             count: number;
@@ -5901,7 +6307,7 @@ export interface components {
          * @description The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
          * @enum {string}
          */
-        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings";
+        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings" | "sales_tax" | "tax_in_sales" | "open_invoices" | "unpaid_sales" | "bank" | "bank_payouts";
         Posting: {
             account: components["schemas"]["LedgerAccount"];
             /** @description Debits are positive and credits negative. */
@@ -6044,7 +6450,7 @@ export interface components {
             at: string;
             mode: components["schemas"]["PaymentMode"];
             /** @enum {string} */
-            cause: "opening" | "payment" | "refund" | "dispute" | "reversal" | "resale" | "cancellation" | "clearing" | "payout" | "costs";
+            cause: "opening" | "payment" | "refund" | "dispute" | "reversal" | "resale" | "cancellation" | "clearing" | "payout" | "costs" | "invoice" | "bank";
             orderId?: components["schemas"]["Id"];
             paymentId?: components["schemas"]["Id"];
             showId?: components["schemas"]["Id"];
@@ -6145,6 +6551,9 @@ export interface components {
                 refund: number;
                 fee: number;
             };
+            entry?: components["schemas"]["EntryTimes"];
+            /** @description What the seller keeps from the refund for a resale. */
+            resaleFee?: number;
         };
         DoorTicket: {
             id: components["schemas"]["Id"];
@@ -6171,6 +6580,14 @@ export interface components {
             admittedAt?: string;
             device?: string;
             scanId?: components["schemas"]["Id"];
+            entry?: components["schemas"]["EntryTimes"];
+            /** @description With `details`: the name on the ticket, or else that of its buyer. Absent after a transfer. */
+            name?: string;
+            /** @description Without consents. */
+            answers?: components["schemas"]["Answer"][];
+            extras?: components["schemas"]["ExtraToHandOut"][];
+            /** @description With `details`: the other tickets of its holder for this show. */
+            others?: components["schemas"]["DoorTicket"][];
         };
         StaffLink: {
             id: components["schemas"]["Id"];
@@ -6207,7 +6624,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted" | "ticket_reinstated" | "seats_moved" | "message_sent" | "contact_set" | "contact_erased" | "document_issued" | "link_issued" | "assigned" | "terms_accepted";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted" | "ticket_reinstated" | "seats_moved" | "message_sent" | "contact_set" | "contact_erased" | "document_issued" | "link_issued" | "assigned" | "terms_accepted" | "receipt_unapplied" | "buyer_reminded" | "answers_set" | "new_invoice_requested";
             /** @description The new status of the refund or dispute. */
             status?: string;
             /** @description payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled. */
@@ -6435,6 +6852,12 @@ export interface components {
                     price: components["schemas"]["Price"];
                 }[];
                 showId?: components["schemas"]["Id"];
+                /** @description One for each unit. `total` includes them. */
+                extras?: {
+                    id: components["schemas"]["Id"];
+                    name: string;
+                    price: number;
+                }[];
             };
         };
         OrderCancelledEvent: {
@@ -6505,6 +6928,7 @@ export interface components {
                 source: "seller" | "operator" | "holder" | "gateway" | "automatic";
                 /** @description No real money moved. */
                 test: boolean;
+                extraIds?: components["schemas"]["Id"][];
             };
         };
         /** @description A dispute was opened or decided. */
@@ -8893,6 +9317,19 @@ export interface operations {
                     showId?: components["schemas"]["Id"];
                     /** @description A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales. */
                     code?: string;
+                    extras?: components["schemas"]["WantedExtra"][];
+                    answers?: components["schemas"]["GivenAnswers"];
+                    /** @description One for each ticket, in the order of the request. */
+                    ticketAnswers?: components["schemas"]["GivenAnswers"][];
+                    /** @description Reserve now and pay later, if the show allows it. It needs a confirmed account. */
+                    payLater?: boolean;
+                    /** @description With `payLater`: issue the invoice at once, to the address in the next four fields. */
+                    invoice?: boolean;
+                    name?: string;
+                    address?: string;
+                    taxId?: string;
+                    /** @description Of the address, as a code of two letters (ISO 3166-1). */
+                    country?: string;
                     items?: {
                         category?: string;
                         quantity?: number;
@@ -9604,6 +10041,10 @@ export interface operations {
                     items?: Record<string, never>[];
                     ticketIds?: components["schemas"]["Id"][];
                     code?: string;
+                    extras?: components["schemas"]["WantedExtra"][];
+                    answers?: components["schemas"]["GivenAnswers"];
+                    /** @description One for each ticket, in the order of the request. */
+                    ticketAnswers?: components["schemas"]["GivenAnswers"][];
                     termsVersion?: components["schemas"]["Id"];
                 };
             };
@@ -10804,6 +11245,10 @@ export interface operations {
                     /** @description How long ago an offline scan was made. */
                     ageMs?: number;
                     device?: string;
+                    /** @description Admit it outside its time, or from a date of the same production within 24 hours. A refusal that this overrides has the field `late`. */
+                    late?: boolean;
+                    /** @description Add the name, the answers, the extras and the holder's other tickets. */
+                    details?: boolean;
                 };
             };
         };
@@ -10837,7 +11282,7 @@ export interface operations {
                 };
             };
             404: components["responses"]["NotFound"];
-            /** @description `already_admitted`, with the fields of DoorTicket beside `errors`, or `resale_in_progress`. */
+            /** @description `already_admitted`, with the fields of DoorTicket beside `errors`, `resale_in_progress` or `outside_entry_time`. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11917,6 +12362,39 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description One line for each hold or sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    exportShowExtras: {
+        parameters: {
+            query?: {
+                /** @description With semicolons, prices have a decimal comma. */
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One line for each unit. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -13761,6 +14239,205 @@ export interface operations {
             default: components["responses"]["Refused"];
         };
     };
+    listReservations: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    recordReceipt: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @enum {string} */
+                    payment: "cash" | "terminal" | "transfer";
+                    /** @description By default what is still due. */
+                    amount?: number | string;
+                };
+            };
+        };
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    recordPayback: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    moveDeadline: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description A local date or time. */
+                    payBy: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setAnswers: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    answers?: components["schemas"]["GivenAnswers"];
+                    /** @description One for each ticket, in the order of the request. */
+                    ticketAnswers?: components["schemas"]["GivenAnswers"][];
+                };
+            };
+        };
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
     moveBuyer: {
         parameters: {
             query?: never;
@@ -13937,6 +14614,103 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getBankAccount: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The texts are empty if there is none. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankAccount"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setBankAccount: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankAccount"];
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankAccount"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeBankAccount: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The texts are empty. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankAccount"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -14514,7 +15288,10 @@ export interface operations {
     };
     getSellerStatements: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The months are those of this IANA time zone. By default UTC. */
+                timeZone?: string;
+            };
             header?: {
                 /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
                 "Usher-Organisation"?: components["parameters"]["Organisation"];
@@ -14533,6 +15310,39 @@ export interface operations {
                     "application/json": components["schemas"]["Statements"];
                 };
             };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getBooks: {
+        parameters: {
+            query?: {
+                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                timeZone?: components["parameters"]["TimeZone"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Real and test money are listed separately. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Books"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
@@ -15725,6 +16535,8 @@ export interface operations {
             query?: {
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
+                /** @description Add the entries of a venue's books: tax, open invoices and the bank. */
+                venue?: boolean;
             };
             header?: never;
             path?: never;
@@ -15752,7 +16564,10 @@ export interface operations {
     };
     getAccountStatements: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The months are those of this IANA time zone. By default UTC. */
+                timeZone?: string;
+            };
             header?: never;
             path: {
                 /** @description 24 hex digits; anything else is 404. */
@@ -15771,6 +16586,7 @@ export interface operations {
                     "application/json": components["schemas"]["Statements"];
                 };
             };
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];

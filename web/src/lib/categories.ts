@@ -10,4 +10,4 @@ export const numberOf = ({ index }: Listed, position: number): number => index ?
 export const categoryAt = <T extends Listed>(listed: T[], number: number | undefined): T | undefined => listed.find((each, position) => numberOf(each, position) === number);
 
 /** The order in which an edit has to send them. It needs a member's list, which has all of them. */
-export const inOwnOrder = <T extends Listed>(listed: T[]): T[] => listed.flatMap((_, number) => categoryAt(listed, number) ?? []);
+export const inOwnOrder = <T extends Listed>(listed: T[]): T[] => listed.map((each, position) => ({ each, number: numberOf(each, position) })).sort((a, b) => a.number - b.number).map(({ each }) => each);

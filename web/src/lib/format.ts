@@ -76,5 +76,8 @@ export function serial(id: string): string {
 /** The same with its label, and with spaces at which no line breaks. */
 export const ticketNumber = (id: string): string => t`No. ${{ serial: serial(id) }}`.replaceAll(' ', '\u00a0');
 
+/** An IBAN or a payment reference as it is printed. */
+export const inFours = (text: string): string => text.replace(/.{4}(?!$)/g, '$& ');
+
 /** A user's text inside a sentence, so that it keeps its own direction of writing. */
 export const isolated = (text: string): string => `\u2068${text}\u2069`;

@@ -8,7 +8,12 @@ import { useSeller } from './seller';
 export type Schemas = components['schemas'];
 export type CounterPayment = Schemas['BoxOfficePayment'];
 
-export const paymentNames = (): Record<CounterPayment, string> => ({ cash: t`Cash`, terminal: t`Card terminal`, complimentary: t`Complimentary` });
+export const paymentNames = (): Record<CounterPayment, string> => ({ cash: t`Cash`, terminal: t`Card terminal`, complimentary: t`Complimentary`, transfer: t`Bank transfer` });
+
+export function answerText({ question, kind, answer }: Schemas['Answer']): string {
+  const isFlag = kind === 'yes_no' || kind === 'consent';
+  return `${question.replace(/:$/, '')}${question.endsWith('?') ? '' : ':'} ${isFlag ? (answer === 'yes' ? t`Yes` : t`No`) : answer}`;
+}
 
 const own = { own: true, fresh: true };
 

@@ -44,7 +44,7 @@ test('the report sums up its rates, the documents come in pages, and the export 
   const saved = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   const { user } = open('/invoices');
   const report = within(await screen.findByRole('region', { name: 'Tax report: Real money' }));
-  expect(report.getAllByRole('row').slice(2).map(({ textContent }) => textContent)).toEqual(['8.875%$10.00$0.89$10.8910', 'All rates$110.00$7.89$117.8931']);
+  expect(report.getAllByRole('row').slice(2).map(({ textContent }) => textContent)).toEqual(['8.875%$10.00$0.89$10.8910', 'All rates$110.00$7.89$117.89']);
   await user.click(await button('Show more'));
   expect(await screen.findByRole('row', { name: /T-2/ })).toHaveTextContent('Jun 2, 2026Credit note for T-1'); // the day in Berlin
   expect(screen.getByRole('row', { name: /T-2/ }).children[1]).toHaveTextContent('$22.00'); // where a phone shows it

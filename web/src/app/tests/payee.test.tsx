@@ -65,7 +65,13 @@ test('a debt and a refused payout are explained', async () => {
 test('a shop without payouts shows no balance', async () => {
   open(false);
   await screen.findByRole('region', { name: 'Statements' });
-  expect(server.requests('GET /api/seller/balance')).toEqual([]);
+  expect(screen.queryByRole('region', { name: 'Your balance' })).toBeNull();
+});
+
+test('what is still due is shown after payouts were switched off', async () => {
+  hasBalance({ live: { held: 0, due: 95, paid: 0, debt: 0 } });
+  open(false);
+  expect(await screen.findByRole('region', { name: 'Your balance' })).toHaveTextContent('Due$95.00');
 });
 
 test('the link to the dashboard is fetched when it is wanted', async () => {

@@ -85,7 +85,7 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
       )}
       <p>{words.about}</p>
       <ErrorNotice error={error} fields={['price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
-      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}`} errors={fieldErrors(error, 'price')} {...input} />}
+      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}${pass.resaleFee ? ` ${t`The seller keeps a fee of ${{ fee: money(pass.resaleFee, currency) }}.`}` : ''}`} errors={fieldErrors(error, 'price')} {...input} />}
       <div className={css.buttons}>
         <Button type="submit" look="primary" busy={isPending}>
           {words.submit}

@@ -14,13 +14,22 @@ import type { DoorTicket, Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { dateAndVenue } from '@/lib/venueTime';
 import css from './admission.module.css';
-import { byOrder, type DoorName, holderText, readAll, readNames } from './doorList';
+import {
+  byOrder,
+  type DoorName,
+  holderText,
+  nameOn,
+  notesOn,
+  readAll,
+  readNames,
+} from './doorList';
 
 interface Party {
   id: string;
   name: string;
   orderNumber: string;
   tickets: DoorTicket[];
+  order: DoorName | undefined;
 }
 
 /** One party for each order, and another for its gifts. Those without a name come last. */
@@ -37,6 +46,7 @@ function partiesOf(tickets: DoorTicket[], names: DoorName[]): Party[] {
       name: holderText(ticket, order),
       orderNumber: order?.orderNumber ?? '',
       tickets: [],
+      order,
     };
     party.tickets.push(ticket);
     parties.set(id, party);
@@ -106,7 +116,25 @@ export function GuestList({ showId, token, organisation, back }: Props): ReactNo
           rows={parties}
           idOf={({ id }) => id}
           columns={[
-            { header: t`Name`, cell: ({ name }) => <bdi>{name || t`No name`}</bdi> },
+            {
+              header: t`Name`,
+              cell: ({ name, tickets, order }) => {
+                const notes = [
+                  ...tickets.flatMap((ticket) => nameOn(ticket, order) ?? []),
+                  ...notesOn(tickets, order),
+                ];
+                return (
+                  <>
+                    <bdi>{name || t`No name`}</bdi>
+                    {notes.length > 0 && (
+                      <small>
+                        <bdi>{notes.join(' · ')}</bdi>
+                      </small>
+                    )}
+                  </>
+                );
+              },
+            },
             {
               header: t`Places`,
               cell: (party) => <bdi>{placesOf(party)}</bdi>,

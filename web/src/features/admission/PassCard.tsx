@@ -14,7 +14,7 @@ import { patiently } from '@/lib/patiently';
 import type { Pass } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
-import { timeBeside, venueTime } from '@/lib/venueTime';
+import { instantAtVenue, timeBeside, venueTime } from '@/lib/venueTime';
 import type { Action } from './ActionForm';
 import css from './admission.module.css';
 import { QrCode } from '@/components/QrCode';
@@ -53,7 +53,10 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
   const doors = show?.doorsAt && t`Doors: ${{ time: timeBeside(show.doorsAt, show.startsAt) }}`;
   const when = show ? venueTime(show.startsAt, show.timeZone) : pass.when;
   const seat = seatText(pass);
-  const facts = [doors, pass.venue, show?.address, seat && pass.category, ticketNumber(pass.id)].filter(Boolean);
+  const at = (utc: string): string => instantAtVenue(utc, show?.timeZone ?? 'UTC');
+  const entry = pass.entry && !pass.entry.daily && t`The ticket admits from ${{ from: at(pass.entry.from) }} until ${{ until: at(pass.entry.until) }}`;
+  const isDaily = pass.entry?.daily && pass.code !== undefined && !isOffered;
+  const facts = [doors, entry, pass.venue, show?.address, seat && pass.category, ticketNumber(pass.id)].filter(Boolean);
   const close = (): void => {
     setAction(null);
     setWasChanged(true);
@@ -79,7 +82,7 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
         </div>
         <p {...(wasChanged ? outcomeProps : {})}>
           {isOffered && <strong>{money(pass.price, currency)} </strong>}
-          {!isHeld && passStates()[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
+          {!isHeld && (isDaily ? t`Admits one person, once a day. Keep the code private.` : passStates()[pass.status])} {isDaily && pass.admittedAt && t`Last checked in:`} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
         </p>
         {reason && (
           <p>

@@ -16,6 +16,7 @@ import css from './admission.module.css';
 import { Camera } from './Camera';
 import { Door, isWaiting, pauseOf, randomId, type Scan, timeText } from './door';
 import { PressedKeys, scannedCode } from './keyboard';
+import { Party } from './Party';
 import { allowSound, signal } from './signal';
 
 const verdicts = () => ({
@@ -103,7 +104,8 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
         </p>
         {line === 'unauthorized' && <Notice tone="bad">{t`This link is revoked, or the session has ended. Waiting scans are kept on this device.`}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
-        <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} holder={door.holderOf(shown.ticketId)} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
+        <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} holder={door.holderOf(shown.ticketId)} notes={door.notesOf(shown.ticketId)} undo={undo} admit={() => (shown.isUntimely ? check({ code: shown.code, ticketId: shown.ticketId, codeId: shown.codeId, late: true }) : setLast(door.admitAnyway(shown)))} />}</div>
+        {shown && admits(shown) && <Party key={shown.scanId} door={door} scan={shown} />}
         <Button look={hasCamera ? 'plain' : 'primary'} onClick={toggleCamera}>
           {hasCamera ? t`Stop the camera` : t`Use the camera`}
         </Button>
@@ -140,7 +142,7 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
   );
 }
 
-function Verdict({ scan, holder, undo, admit }: { scan: Scan; holder: string; undo: (scan: Scan) => void; admit: () => void }): ReactNode {
+function Verdict({ scan, holder, notes, undo, admit }: { scan: Scan; holder: string; notes: string[]; undo: (scan: Scan) => void; admit: () => void }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
@@ -149,8 +151,9 @@ function Verdict({ scan, holder, undo, admit }: { scan: Scan; holder: string; un
       {scan.reason && <p>{scan.reason}</p>}
       {holder && <p className={css.name} dir="auto">{holder}</p>}
       {scan.label && <p dir="auto">{scan.label}</p>}
+      {notes.length > 0 && <p dir="auto"><strong>{notes.join(' · ')}</strong></p>}
       {admits(scan) && <Button onClick={() => undo(scan)}>{t`Undo`}</Button>}
-      {scan.isUncertain && <Button onClick={admit}>{t`Admit anyway`}</Button>}
+      {(scan.isUncertain === true || scan.isUntimely) && <Button onClick={admit}>{t`Admit anyway`}</Button>}
     </div>
   );
 }

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
 import { categoryAt } from '@/lib/categories';
-import { locale, ticketNumber } from '@/lib/format';
+import { day_ms, locale, ticketNumber } from '@/lib/format';
 import { languageHeader } from '@/lib/language';
 import { occasionText } from '@/lib/occasion';
 import type { DoorTicket, ErrorEntry, Ticket, TicketKeys } from '@/lib/schema';
@@ -11,7 +11,7 @@ import { seatText } from '@/lib/seat';
 import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue, type Dated } from '@/lib/venueTime';
 import { hex, readCode } from './code';
-import { byOrder, type DoorName, holderText, orderMatcher, readAll, readNames } from './doorList';
+import { byOrder, type DoorName, holderText, nameOn, notesOn, orderMatcher, readAll, readNames } from './doorList';
 
 const refusals = () => ({
   malformed: t`This is not a ticket code, or it is incomplete`,
@@ -37,6 +37,8 @@ export interface Scan {
   label?: string;
   reason?: string;
   isUncertain?: boolean; // refused only by a list that may be out of date
+  isUntimely?: boolean; // refused only for its time, which staff may override
+  late?: boolean; // they have done so
   settledAt?: number;
 }
 
@@ -70,6 +72,13 @@ const alreadyAdmitted = (time: string, device: string | undefined): string => (d
 /** Why a ticket does not admit for now, although it may again later. */
 export const pauseOf = ({ beingRefunded, beingResold }: DoorTicket): string | undefined =>
   beingRefunded ? refusals().beingRefunded : beingResold ? refusals().beingResold : undefined;
+
+/** When the present day began for a ticket that admits once a day. The list may be from an earlier one. */
+function dayStartOf({ entry }: DoorTicket): number {
+  if (!entry?.dayEndsAt) return 0;
+  const end = Date.parse(entry.dayEndsAt);
+  return Date.now() < end ? end - day_ms : end + Math.floor((Date.now() - end) / day_ms) * day_ms;
+}
 
 /** A token starts with its seller, so a new link takes over what a revoked one has stored. */
 export const doorOwner = (token: string | undefined, organisation?: string): string => token?.slice(0, 29) ?? organisation ?? 'own';
@@ -116,14 +125,30 @@ export class Door {
   /** Empty if the list has none. Names are not stored with the scans, so an erased one is gone after the next reload. */
   holderOf(ticketId: string | undefined): string {
     const ticket = this.tickets.get(ticketId ?? '');
-    return ticket ? holderText(ticket, this.orders.get(ticket.orderId)) : '';
+    const order = this.orders.get(ticket?.orderId ?? '');
+    return ticket ? (nameOn(ticket, order) ?? (holderText(ticket, order) || (ticket.name ?? ''))) : '';
+  }
+
+  notesOf(ticketId: string | undefined): string[] {
+    const ticket = this.tickets.get(ticketId ?? '');
+    return ticket ? notesOn([ticket], this.orders.get(ticket.orderId)) : [];
+  }
+
+  /** The holder's other tickets that can admit now. The offline list only knows those of the same order. */
+  partyOf(ticketId: string | undefined): DoorTicket[] {
+    const ticket = this.tickets.get(ticketId ?? '');
+    if (!ticket) return [];
+    const others = ticket.others ?? (ticket.transferred ? [] : [...this.tickets.values()].filter((each) => each.orderId === ticket.orderId && each !== ticket && !each.transferred));
+    return others.map((each) => this.current(each)).filter((each) => each.status === 'valid' && !pauseOf(each));
   }
 
   /** The ticket with this device's later scans applied. */
   current(ticket: DoorTicket): DoorTicket {
     let result = this.tickets.get(ticket.id) ?? ticket;
+    const dayStart = dayStartOf(result);
+    if (result.status === 'admitted' && Date.parse(result.admittedAt ?? '') < dayStart) result = { ...result, status: 'valid' };
     for (const scan of this.scans) {
-      if (scan.ticketId !== ticket.id || (scan.settledAt ?? Infinity) < (this.list?.at ?? 0)) continue;
+      if (scan.ticketId !== ticket.id || scan.at < dayStart || (scan.settledAt ?? Infinity) < (this.list?.at ?? 0)) continue;
       if (scan.state !== 'undone' && scan.state !== 'undoing') {
         if (result.status !== 'admitted') result = { ...result, status: 'admitted', scanId: scan.scanId, device: scan.device, admittedAt: new Date(scan.at).toISOString() };
       } else if (result.scanId === scan.scanId) {
@@ -142,7 +167,7 @@ export class Door {
   }
 
   /** Scans are decided one after the other, in the order in which they were made. */
-  check(what: Pick<Scan, 'code' | 'ticketId' | 'codeId'>, device: string): Promise<Scan> {
+  check(what: Pick<Scan, 'code' | 'ticketId' | 'codeId' | 'late'>, device: string): Promise<Scan> {
     const scan: Scan = { ...what, scanId: randomId(), at: Date.now(), device, state: 'queued' };
     const decided = this.turn.then(() => this.decide(scan));
     this.turn = decided.catch(() => undefined);
@@ -211,7 +236,7 @@ export class Door {
     const isPending = this.scans.some((earlier) => isWaiting(earlier) && earlier.ticketId === known.ticketId);
     const otherShow = await this.otherShowOf(known.ticketId ?? '');
     if (otherShow) return { ...known, state: 'refused', reason: t`The ticket is for another show: ${{ show: otherShow }}` };
-    const reply = this.line === 'offline' || isPending ? null : await this.post(known);
+    const reply = this.line === 'offline' || isPending ? null : await this.post(known, this.showId !== undefined);
     if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: t`This link is revoked, or the session has ended. Waiting scans are kept on this device.` };
     const decided = reply ? this.answered(known, reply, 'refused') : this.decideOffline(known);
     return decided.state === 'refused' ? decided : this.store(decided);
@@ -249,15 +274,18 @@ export class Door {
     const pause = pauseOf(ticket);
     if (pause) return refuse(pause, true);
     if (ticket.status !== 'valid') return refuse(refusals()[ticket.status], ticket.status === 'on_resale');
+    const { from = '', until = '' } = ticket.entry ?? {};
+    if (!scan.late && (scan.at < Date.parse(from) || scan.at >= Date.parse(until))) return { ...refuse(t`The ticket admits from ${{ from: timeText(from) }} until ${{ until: timeText(until) }}`), isUntimely: true };
     return { ...scan, label };
   }
 
   private answered(scan: Scan, { status, body }: Reply, otherwise: 'refused' | 'conflict'): Scan {
     const ticket = body.id ? (body as DoorTicket) : undefined;
-    if (ticket) this.tickets.set(ticket.id, ticket);
+    for (const each of ticket ? [ticket, ...(ticket.others ?? [])] : []) this.tickets.set(each.id, each);
     const settled = { ...scan, code: undefined, label: ticket ? this.labelOf(ticket) : scan.label, settledAt: Date.now() };
     if (status === 201) return { ...settled, state: 'admitted' };
     if (status === 204) return { ...settled, state: 'undone' };
+    if (otherwise === 'refused' && body.errors?.[0]?.field === 'late') return { ...scan, state: 'refused', reason: body.errors[0].message, isUntimely: true };
     return { ...settled, state: otherwise, reason: body.admittedAt ? alreadyAdmitted(timeText(body.admittedAt), body.device) : body.errors?.[0]?.message };
   }
 
@@ -274,9 +302,9 @@ export class Door {
     this.isSending = false;
   }
 
-  private post({ code, ticketId, codeId, scanId, device, at }: Scan): Promise<Reply | null> {
+  private post({ code, ticketId, codeId, scanId, device, at, late }: Scan, wantsDetails = false): Promise<Reply | null> {
     const what = code === undefined ? { ticketId, codeId } : { code };
-    return this.request('POST', '/api/check-ins', { ...what, scanId, device, showId: this.showId, ageMs: Math.max(0, Date.now() - at) });
+    return this.request('POST', '/api/check-ins', { ...what, scanId, device, late, details: wantsDetails || undefined, showId: this.showId, ageMs: Math.max(0, Date.now() - at) });
   }
 
   /** Null unless the shop itself gave a definite answer. Unlike lib/api.ts, it keeps a refusal's body. */

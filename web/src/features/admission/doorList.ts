@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type Answer, type Options, send } from '@/lib/api';
 import { isolated } from '@/lib/format';
+import { answerText } from '@/lib/office';
 import type { DoorTicket, Schemas } from '@/lib/schema';
 
 export type DoorName = Schemas['DoorName'];
@@ -31,6 +32,24 @@ export const byOrder = (names: DoorName[]): Map<string, DoorName> =>
 export function holderText({ transferred }: DoorTicket, order: DoorName | undefined): string {
   if (!transferred) return order?.name ?? '';
   return order?.name ? t`Gift from ${{ name: isolated(order.name) }}` : t`Gift`;
+}
+
+/** The name on the ticket, if the show has asked for it. */
+export function nameOn(ticket: DoorTicket, order: DoorName | undefined): string | undefined {
+  const answers = ticket.transferred ? [] : (ticket.answers ?? order?.answers ?? []);
+  return answers.find(({ kind, ticketId }) => kind === 'name' && ticketId === ticket.id)?.answer;
+}
+
+/** The other answers for these tickets of one order, and the extras of that order. */
+export function notesOn(tickets: DoorTicket[], order: DoorName | undefined): string[] {
+  const [first] = tickets;
+  if (!first || first.transferred) return [];
+  const { answers = order?.answers ?? [], extras = order?.extras ?? [] } = first;
+  const own = answers.filter(
+    ({ kind, ticketId }) =>
+      kind !== 'name' && (!ticketId || tickets.some(({ id }) => id === ticketId)),
+  );
+  return [...own.map(answerText), ...extras.map(({ name, quantity }) => `${quantity} × ${name}`)];
 }
 
 // The letters that have no accent to drop.
@@ -64,8 +83,9 @@ export function orderMatcher(query: string): (order: DoorName) => boolean {
     .filter(Boolean)
     .map(spellingsOf);
   const digits = query.replace(/[\s#.-]/g, '');
-  return ({ name, orderNumber }) => {
-    const text = spellingsOf(name).join(' ');
+  return ({ name, orderNumber, answers = [] }) => {
+    const names = answers.filter(({ kind }) => kind === 'name').map(({ answer }) => answer);
+    const text = [name, ...names].flatMap(spellingsOf).join(' ');
     const hasWords =
       words.length > 0 && words.every((word) => word.some((spelling) => text.includes(spelling)));
     return hasWords || orderNumber.replace('-', '') === digits;

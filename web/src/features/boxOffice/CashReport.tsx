@@ -55,7 +55,7 @@ function Lines({ title, lines }: { title: string; lines: Line[] }): ReactNode {
   return (
     <div className={css.stack}>
       <h3>{title}</h3>
-      <Figures large figures={(['cash', 'terminal'] as const).map((kind) => [paymentNames()[kind], sumOf(kind)])} />
+      <Figures large figures={(['cash', 'terminal', 'transfer'] as const).filter((kind) => kind !== 'transfer' || lines.some(({ payment }) => payment === kind)).map((kind) => [paymentNames()[kind], sumOf(kind)])} />
       <Table label={t`Cash report: ${{ mode: title }}`} head={[t`Day`, t`Net`, t`Payment`, t`Member`, t`Orders`, t`Tickets`, t`Refunded tickets`, t`Sales`, t`Refunds`]} rows={rows} />
     </div>
   );

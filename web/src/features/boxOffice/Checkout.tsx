@@ -8,10 +8,12 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import css from '@/components/office.module.css';
+import { QuestionFields } from '@/components/QuestionFields';
+import { answersBody, type AskedTicket, type Given } from '@/lib/answers';
 import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
-import { type CounterPayment, paymentNames, type Schemas } from '@/lib/office';
+import { paymentNames, type Schemas } from '@/lib/office';
 import { refusal } from '@/lib/refusals';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
@@ -20,22 +22,29 @@ import { atCodeField, type TypedCode } from './useCode';
 
 export interface Basket {
   items: NonNullable<Schemas['BoxOfficeSale']['items']>;
+  tickets: AskedTicket[];
+  extras: Schemas['BoxOfficeSale']['extras'];
   count: number;
   total: number;
 }
 
+type Payment = Schemas['BoxOfficeSale']['payment'];
+
 interface Props {
-  showId: string;
+  show: Schemas['Show'];
   basket: Basket;
   code: TypedCode;
   onSold: (sale: Sale) => void;
 }
 
-export function Checkout({ showId, basket: { items, count, total }, code, onSold }: Props): ReactNode {
+export function Checkout({ show: { id: showId, questions, taxRate }, basket: { items, tickets, extras, count, total }, code, onSold }: Props): ReactNode {
   const client = useQueryClient();
   const group = useId();
   const details = useRef<HTMLDetailsElement>(null);
-  const [payment, setPayment] = useState<CounterPayment>('cash');
+  const [payment, setPayment] = useState<Payment>('cash');
+  const [terms, setTerms] = useState({ payBy: '', invoice: false });
+  const [given, setGiven] = useState<Given>({});
+  const isLater = payment === 'later';
   const [contact, setContact] = useState(no_contact);
   // A complimentary ticket needs no discount, and must not take one of a code's uses.
   const isGift = payment === 'complimentary';
@@ -44,7 +53,7 @@ export function Checkout({ showId, basket: { items, count, total }, code, onSold
     mutationFn: async () => {
       if (typed && !code.applied) throw refusal('code', t`Apply the code, or clear this field.`);
       try {
-        return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, payment, ...(typed ? { code: typed } : {}), ...contact });
+        return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, extras, payment, ...(typed ? { code: typed } : {}), ...contact, ...(isLater ? terms : {}), ...answersBody(questions, tickets, given) });
       } catch (error) {
         if (details.current && contact_fields.some((name) => fieldErrors(error, name).length > 0)) details.current.open = true;
         throw atCodeField(error);
@@ -56,15 +65,16 @@ export function Checkout({ showId, basket: { items, count, total }, code, onSold
     },
   });
   const price = money(isGift ? 0 : total, useCurrency());
-  const label = isGift ? t`Issue ${plural(count, { one: '# complimentary ticket', other: '# complimentary tickets' })}` : t`Sell ${plural(count, { one: '# ticket', other: '# tickets' })} for ${price}`;
+  const { cash, terminal, complimentary } = paymentNames();
+  const label = isLater ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${{ total: price }}` : isGift ? t`Issue ${plural(count, { one: '# complimentary ticket', other: '# complimentary tickets' })}` : t`Sell ${plural(count, { one: '# ticket', other: '# tickets' })} for ${price}`;
   const forgetRefusal = (): void => void (sell.isError && sell.reset());
   return (
     <div className={css.card}>
       <fieldset className={css.group}>
         <legend>{t`Payment`}</legend>
         <div className={css.row}>
-          {Object.entries(paymentNames()).map(([value, name]) => (
-            <Check key={value} type="radio" name={group} checked={payment === value} onChange={() => setPayment(value as CounterPayment)}>
+          {Object.entries({ cash, terminal, complimentary, later: t`Pay later` }).map(([value, name]) => (
+            <Check key={value} type="radio" name={group} checked={payment === value} onChange={() => setPayment(value as Payment)}>
               {name}
             </Check>
           ))}
@@ -73,14 +83,24 @@ export function Checkout({ showId, basket: { items, count, total }, code, onSold
       {!isGift && <CodeForm code={code} saleError={sell.error} onChange={forgetRefusal} />}
       {/* It has no submit button, so that Enter in a field sells nothing. */}
       <Form label={t`Sale`} error={sell.error} onSubmit={() => undefined}>
-        <details ref={details} className={css.details}>
+        {isLater && <Field type="date" label={t`Pay by`} hint={t`Empty: in two weeks, or at the start of the show if that is sooner.`} value={terms.payBy} errors={fieldErrors(sell.error, 'payBy')} onChange={({ target }) => setTerms({ ...terms, payBy: target.value })} />}
+        {isLater && typeof taxRate === 'number' && <Check checked={terms.invoice} onChange={({ target }) => setTerms({ ...terms, invoice: target.checked })}>{t`Issue the invoice now`}</Check>}
+        <details ref={details} className={css.details} open={isLater}>
           <summary>{t`Buyer’s name and address (optional)`}</summary>
           <ContactFields contact={contact} error={sell.error} onChange={setContact} />
         </details>
+        {questions && count > 0 && (
+          <details className={css.details}>
+            <summary>{t`Names and answers (optional)`}</summary>
+            <div className={css.stack}>
+              <QuestionFields questions={questions} tickets={tickets} given={given} error={null} onChange={setGiven} />
+            </div>
+          </details>
+        )}
         <p role="status" className={css.total}>
           <span>{t`Total for ${plural(count, { one: '# ticket', other: '# tickets' })}`}</span> <strong>{price}</strong>
         </p>
-        <ErrorNotice error={sell.error} fields={['code', ...contact_fields]} />
+        <ErrorNotice error={sell.error} fields={['code', 'payBy', ...contact_fields]} />
         <Button look="primary" disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(undefined, { onSuccess: onSold })}>
           {count > 0 ? label : t`Choose tickets`}
         </Button>

@@ -42,7 +42,7 @@ export function CorrectContact(props: Props): ReactNode {
   return (
     <Form label={t`Contact`} error={save.error} onSubmit={() => save.mutate(contact)}>
       <ContactFields contact={contact} error={save.error} onChange={setContact} />
-      <p className={css.small}>{t`If you correct the e-mail address, it gets the tickets with new codes, and printed ones stop being valid. An issued invoice does not change.`}</p>
+      <p className={css.small}>{t`If you correct the e-mail address, it gets the tickets with new codes, and printed ones stop being valid. Another postal address brings a credit note and a new invoice.`}</p>
       <ErrorNotice error={save.error} fields={contact_fields} />
       <Button type="submit" look="primary" busy={save.isPending}>
         {t`Save the contact`}

@@ -21,5 +21,9 @@ export function Sold({ sale, onNext }: { sale: Sale; onNext: () => void }): Reac
       <Button look="primary" onClick={onNext}>{t`Next customer`}</Button>
     </>
   );
-  return <Notice tone="good" outcome title={sale.refunds.length > 0 ? t`The refund is recorded.` : toCollect} actions={actions} />;
+  if (sale.payLater && sale.orderStatus !== 'complete') {
+    const told = sale.contact?.email ? t`The buyer gets a mail that says how to pay.` : t`Tell the buyer the order number.`;
+    return <Notice tone="good" outcome title={sale.orderStatus === 'cancelled' ? t`The reservation has ended.` : t`Reserved as order ${{ id: sale.orderNumber }}.`} actions={actions}>{sale.orderStatus !== 'cancelled' && told}</Notice>;
+  }
+  return <Notice tone="good" outcome title={sale.payLater && sale.total > 0 ? t`The payment is recorded.` : sale.refunds.length > 0 ? t`The refund is recorded.` : toCollect} actions={actions} />;
 }

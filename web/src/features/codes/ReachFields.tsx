@@ -29,7 +29,7 @@ function Errors({ error, fields }: { error: unknown; fields: string[] }): ReactN
 export function ReachFields({ reach, error, onChange }: Props): ReactNode {
   const { data: scope, failureReason } = useScope(pageOf(scopeOf(reach)));
   const shows = rowsIn(useOwnShows()).filter(isCurrent);
-  const known = reach.kind === 'all' ? shows.flatMap(({ categories }) => categories) : (scope?.categories ?? []);
+  const known = (reach.kind === 'all' ? shows : scope ? [scope] : []).flatMap(({ categories = [], extras = [] }) => [...categories, ...extras.filter(({ donation }) => !donation)]);
   const names = [...new Set([...known.map(({ name }) => name), ...reach.categories])];
   const isHidden = (name: string): boolean => known.some((each) => each.name === name && each.hidden);
   const toggle = (name: string, isOn: boolean): void => onChange({ ...reach, categories: isOn ? [...reach.categories, name] : reach.categories.filter((each) => each !== name) });
@@ -53,7 +53,7 @@ export function ReachFields({ reach, error, onChange }: Props): ReactNode {
             </Check>
           ))}
         </div>
-        <p className={css.small}>{t`If you choose none, the code is for all public categories. It opens the hidden ones that you choose.`}</p>
+        <p className={css.small}>{t`If you choose none, the code is for all public categories, and for no extra. It opens the hidden ones that you choose.`}</p>
         <Errors error={error} fields={['categories']} />
       </fieldset>
     </>

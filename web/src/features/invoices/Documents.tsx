@@ -44,7 +44,7 @@ export function Documents({ period, timeZone, count }: { period: Period; timeZon
     dayText(localDay(new Date(invoice.issuedAt), timeZone)),
     kindOf(invoice),
     isolated(invoice.buyerName),
-    percentText(invoice.taxRate),
+    (invoice.rates ?? [invoice]).flatMap(({ taxRate }) => (taxRate === null ? [] : percentText(taxRate))).join(', '),
     ...[invoice.net, invoice.tax].map((amount) => money(amount, currency)),
   ]);
   return (

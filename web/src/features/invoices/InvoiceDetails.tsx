@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { CountryField } from '@/components/AddressFields';
 import { binder } from '@/components/bind';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
@@ -33,7 +34,7 @@ export function InvoiceDetails({ details }: { details: Details }): ReactNode {
     mutationFn: (body: Details) => command<Details>('PUT', path, { body, organisation, idempotencyKey: newKey() }),
     onSuccess: () => client.invalidateQueries({ queryKey: details_key }),
   });
-  const bind = binder(typed, setTyped, save.error);
+  const bind = binder<Exclude<keyof Details, 'country'>>(typed, setTyped, save.error);
   return (
     <Section title={t`Invoice details`}>
       <div className={css.narrow}>
@@ -42,6 +43,7 @@ export function InvoiceDetails({ details }: { details: Details }): ReactNode {
           <Field label={t`Legal name`} dir="auto" {...bind('name')} />
           <TextArea label={t`Postal address`} {...bind('address')} />
           <div className={css.fields}>
+            <CountryField value={typed.country} onChange={(country) => setTyped({ ...typed, country })} />
             <Field label={t`Tax number`} hint={t`Such as your VAT ID.`} {...bind('taxId')} />
             <Field label={t`Number prefix`} hint={t`Each invoice number starts with it.`} {...bind('prefix')} />
             <ZoneField hint={t`For the dates of invoices and reports.`} {...bind('timeZone')} />

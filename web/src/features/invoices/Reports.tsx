@@ -32,8 +32,8 @@ export function Reports({ timeZone }: { timeZone: string }): ReactNode {
           <>
             {report.pending && <Notice tone="wait">{t`Some invoices or credit notes are still being issued, and are not counted yet.`}</Notice>}
             {count === 0 && <p className="soft">{t`No invoice or credit note was issued in this period.`}</p>}
-            <Rates title={t`Real money`} lines={report.live} />
-            <Rates title={t`Test sales (no real money)`} lines={report.test} />
+            <Rates title={t`Real money`} lines={report.live} donations={report.donations?.live} />
+            <Rates title={t`Test sales (no real money)`} lines={report.test} donations={report.donations?.test} />
             <p className={css.small}>{t`Days are in the time zone ${{ zone: report.timeZone }}.`}</p>
           </>
         )}
@@ -43,18 +43,19 @@ export function Reports({ timeZone }: { timeZone: string }): ReactNode {
   );
 }
 
-function Rates({ title, lines }: { title: string; lines: Line[] }): ReactNode {
+function Rates({ title, lines, donations = 0 }: { title: string; lines: Line[]; donations: number | undefined }): ReactNode {
   const currency = useCurrency();
-  if (lines.length === 0) return null;
+  if (lines.length === 0 && donations === 0) return null;
   const rowOf = (name: string, some: Line[]): string[] => {
     const sumOf = (field: keyof Line): number => Number(some.reduce((sum, line) => sum + line[field], 0).toFixed(currency.decimals)) || 0;
-    return [name, ...(['net', 'tax', 'total'] as const).map((field) => money(sumOf(field), currency)), formatCount(sumOf('invoices')), formatCount(sumOf('creditNotes'))];
+    return [name, ...(['net', 'tax', 'total'] as const).map((field) => money(sumOf(field), currency)), ...(['invoices', 'creditNotes'] as const).map((field) => (some.length > 1 ? '' : formatCount(sumOf(field))))]; // a document may have several rates
   };
   const rows = [...lines.map((line) => rowOf(percentText(line.taxRate), [line])), ...(lines.length > 1 ? [rowOf(t`All rates`, lines)] : [])];
   return (
     <div className={css.stack}>
       <h3>{title}</h3>
       <Table label={t`Tax report: ${{ mode: title }}`} head={[t`Tax rate`, t`Net`, t`Tax`, t`Total`, t`Invoices`, t`Credit notes`]} rows={rows} />
+      {donations !== 0 && <p>{t`Donations, which have no tax: ${{ amount: money(donations, currency) }}`}</p>}
     </div>
   );
 }

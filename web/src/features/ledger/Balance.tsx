@@ -1,4 +1,4 @@
-// What the signed-in payee has been paid, and what is still to come. A shop without payouts shows nothing.
+// What the signed-in payee has been paid, and what is still to come. A shop without payouts shows it only if something is left from before.
 import { t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
@@ -22,12 +22,10 @@ const amountNames = () => ({ held: t({ message: 'Held', context: 'money' }), due
 const when = (at: string): string => formatDateTime(new Date(at));
 
 export function Balance(): ReactNode {
-  return useConfig().connect && <OwnBalance />;
-}
-
-function OwnBalance(): ReactNode {
+  const { connect } = useConfig();
   const { data: balance, failureReason } = usePolled<SellerBalance>('/api/seller/balance');
-  if (!balance) return <Unavailable error={failureReason} />;
+  if (!balance) return connect && <Unavailable error={failureReason} />;
+  if (!connect && ![balance.live, balance.test].some(({ held, due, debt }) => held + due + debt > 0)) return null;
   const { payouts, payoutDelayMs = 0, refusal, transfers } = balance;
   const modes = (['live', 'test'] as const).filter((mode) => Object.values(balance[mode]).some(Boolean));
   const [first = 'live', second] = modes;

@@ -46,10 +46,10 @@ const columns = (): Column[] => [
 // More amounts than these do not fit across the page.
 const amounts_per_table_max = 8;
 
-export function OwnStatements(): ReactNode {
+export function OwnStatements({ timeZone }: { timeZone: string }): ReactNode {
   return (
     <Section title={t`Statements`}>
-      <Tables path="/api/seller/statements" />
+      <Tables path={`/api/seller/statements${timeZone === 'UTC' ? '' : `?timeZone=${encodeURIComponent(timeZone)}`}`} zone={timeZone} />
     </Section>
   );
 }
@@ -67,13 +67,13 @@ export function SellerStatements({ token }: { token: string }): ReactNode {
   );
 }
 
-function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode {
+function Tables({ path, bearer, zone = 'UTC' }: { path: string; bearer?: string; zone?: string }): ReactNode {
   const { data, failureReason } = usePolled<Statements>(path, bearer);
   if (!data) return <Unavailable error={failureReason} />;
   const modes = (['live', 'test'] as const).filter((mode) => data[mode].length > 0);
   return (
     <>
-      <p className={css.small}>{modes.length > 0 ? t`An amount counts in the month (UTC) in which it was posted, so a later refund does not change an earlier statement.` : t`There are no statements yet.`}</p>
+      <p className={css.small}>{modes.length > 0 ? t`An amount counts in the month (${zone}) in which it was posted, so a later refund does not change an earlier statement.` : t`There are no statements yet.`}</p>
       {modes.some((mode) => data[mode].some(({ boxOffice }) => boxOffice)) && <p className={css.small}>{t`The box office’s money went to the seller directly, so it is not part of the net amount.`}</p>}
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>

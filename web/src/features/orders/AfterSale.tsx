@@ -8,6 +8,8 @@ import type { Order } from '@/lib/schema';
 import { useSale } from './useSale';
 
 const Invoices = lazy(async () => ({ default: (await patiently(() => import('./Invoices'))).Invoices }));
+const BillingAddress = lazy(async () => ({ default: (await patiently(() => import('./BillingAddress'))).BillingAddress }));
+const SaleAnswers = lazy(async () => ({ default: (await patiently(() => import('@/components/SaleAnswers'))).SaleAnswers }));
 
 export function AfterSale({ order }: { order: Order }): ReactNode {
   const sale = useSale(order);
@@ -17,6 +19,8 @@ export function AfterSale({ order }: { order: Order }): ReactNode {
       <SaleStatus isBuyer sale={sale} />
       {sale.terms && <Link to={`/terms?version=${sale.terms.version}`}>{t`The terms of this order`}</Link>}
       <Suspense fallback={null}>{(sale.invoicePending || Boolean(sale.invoices?.length)) && <Invoices sale={sale} />}</Suspense>
+      <Suspense fallback={null}>{sale.invoices && order.status === 'complete' && !order.showCancelled && <BillingAddress order={order} />}</Suspense>
+      <Suspense fallback={null}>{order.status === 'complete' && sale.showId && !order.showCancelled && <SaleAnswers sale={sale} showId={sale.showId} mayChange />}</Suspense>
     </>
   );
 }

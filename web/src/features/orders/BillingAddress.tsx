@@ -1,13 +1,12 @@
-// The buyer's address for the invoice of an unpaid order.
+// The buyer's address for the invoice.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, type Ref, useImperativeHandle, useState } from 'react';
+import { type Address, address_fields, AddressFields } from '@/components/AddressFields';
 import { Button } from '@/components/Button';
 import controls from '@/components/controls.module.css';
-import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
-import { ErrorNotice, fieldErrors } from '@/components/Notice';
-import { TextArea } from '@/components/TextArea';
+import { ErrorNotice } from '@/components/Notice';
 import { command } from '@/lib/api';
 import { newKey } from '@/lib/intent';
 import { keys } from '@/lib/keys';
@@ -20,10 +19,7 @@ export interface Billing {
   saveTyped: () => Promise<unknown>;
 }
 
-const field_names = ['name', 'address', 'taxId'] as const;
-type Address = Record<(typeof field_names)[number], string>;
-
-export function BillingAddress({ order, ref }: { order: Order; ref: Ref<Billing> }): ReactNode {
+export function BillingAddress({ order, ref }: { order: Order; ref?: Ref<Billing> }): ReactNode {
   const client = useQueryClient();
   const sale = useSale(order);
   const [typed, setTyped] = useState<Address>();
@@ -41,22 +37,22 @@ export function BillingAddress({ order, ref }: { order: Order; ref: Ref<Billing>
   // A save replaces all fields, so they are not offered before their values are known.
   if (!sale) return null;
 
-  const { name = '', address = '', taxId = '' } = typed ?? sale.contact ?? {};
-  const shown = { name, address, taxId };
-  const change = (changed: Partial<Address>): void => setTyped({ ...shown, ...changed });
+  const { name = '', address = '', country, taxId = '' } = typed ?? sale.contact ?? {};
+  const shown = { name, address, country, taxId };
+  const isPaid = order.status === 'complete';
+  const title = sale.needsAddress ? t`Billing address` : isPaid ? t`Change the billing address` : t`Billing address (optional)`;
   const submit = (): void => {
     setTyped(shown);
     save.mutate(shown);
   };
   return (
-    <details className={css.billing} open={isToggledOpen ?? Boolean(name || address || taxId)} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{t`Billing address (optional)`}</summary>
-      <Form label={t`Billing address (optional)`} error={save.error} onSubmit={submit}>
-        <p className="soft">{t`It is saved when you pay. The invoice cannot be changed afterwards.`}</p>
-        <Field label={t`Name or company`} autoComplete="billing name" dir="auto" value={name} errors={fieldErrors(save.error, 'name')} onChange={(event) => change({ name: event.target.value })} />
-        <TextArea label={t`Address`} value={address} errors={fieldErrors(save.error, 'address')} onChange={(event) => change({ address: event.target.value })} />
-        <Field label={t`Tax number`} autoComplete="off" value={taxId} errors={fieldErrors(save.error, 'taxId')} onChange={(event) => change({ taxId: event.target.value })} />
-        <ErrorNotice error={save.error} fields={[...field_names]} />
+    <details className={css.billing} open={isToggledOpen ?? sale.needsAddress ?? (!isPaid && !sale.invoices && Boolean(name || address || taxId))} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      <Form label={title} error={save.error} onSubmit={submit}>
+        {sale.needsAddress && <p>{t`The invoice for this amount needs your name and address.`}</p>}
+        <p className="soft">{sale.invoices ? t`If you change the address, you get a credit note and a new invoice.` : t`It is saved when you pay.`}</p>
+        <AddressFields value={shown} error={save.error} onChange={setTyped} />
+        <ErrorNotice error={save.error} fields={[...address_fields]} />
         <div className={controls.actions}>
           <Button type="submit" busy={save.isPending}>
             {t`Save the address`}

@@ -14,7 +14,7 @@ const seatStates = () => ({ unpaid: '', valid: '', void: t`No longer valid`, rel
 
 export function OrderSeats({ order }: { order: Order }): ReactNode {
   const currency = useCurrency();
-  const { tickets, showId, total = 0, code, discount, bookingFee, taxRate, tax } = order;
+  const { tickets, extras = [], showId, total = 0, code, discount, bookingFee, taxRate, tax } = order;
   if (!tickets || !showId) return null;
   const part = (name: string, amount: number | undefined): ReactNode => (
     <div className={css.part}>
@@ -40,13 +40,22 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
               {money(price, currency)}
             </li>
           ))}
+          {extras.map(({ id, name, price, status }) => (
+            <li key={id}>
+              <span>
+                <bdi>{name}</bdi>
+                <small className="soft">{status !== 'valid' && status !== 'unpaid' && t`Returned`}</small>
+              </span>
+              {money(price, currency)}
+            </li>
+          ))}
         </ul>
         <div>
           <strong>{t`Total`}</strong>
           <strong>{money(total, currency)}</strong>
         </div>
         {bookingFee !== undefined && part(t`Included booking fee`, bookingFee)}
-        {taxRate !== undefined && part(t`Included ${{ rate: formatCount(taxRate) }}% VAT`, tax)}
+        {taxRate !== undefined && part(extras.some((each) => each.taxRate !== taxRate) ? t`Included VAT` : t`Included ${{ rate: formatCount(taxRate) }}% VAT`, tax)}
         {code !== undefined && part(discount ? t`Saved with code ${{ code: isolated(code) }}` : t`Code ${{ code: isolated(code) }} is applied`, discount)}
       </div>
     </Panel>

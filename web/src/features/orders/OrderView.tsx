@@ -53,6 +53,10 @@ const eventNames = () => ({
   link_issued: '',
   assigned: '',
   terms_accepted: '',
+  receipt_unapplied: t`Money received`,
+  buyer_reminded: t`Reminded to pay`,
+  answers_set: '',
+  new_invoice_requested: t`New invoice requested`,
 });
 
 const cancellations = () => ({
@@ -105,7 +109,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
           <Stage order={order} expired={expired} history={history} passes={passes.filter((pass) => pass.orderId === order.id)} />
           <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order, setPasses)}</Suspense>
           {!isOpen && <OrderSeats order={order} />}
-          <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
+          <Suspense fallback={null}>{(order.status === 'complete' || (order.paysLater === true && !isOpen) || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
         </div>
         <div className={css.side}>
           {isOpen && <OrderSeats order={order} />}
@@ -171,6 +175,7 @@ function OrderTrail({ order, history }: { order: Order; history: OrderHistoryEnt
   // The payment panel gives the reason for the latest decline.
   const explained = order.status === 'created' && lastAttempt(history);
   const textOf = (entry: OrderHistoryEntry): string => {
+    if (order.paysLater && entry.event === 'deadline_moved') return t`Time to pay changed`;
     if (isFree(order) && entry.event === 'paid') return t`Confirmed`;
     if (isFree(order) && /^(refund|payment_started)/.test(entry.event)) return '';
     return entry === explained ? eventNames()[entry.event] : described(entry);

@@ -30,6 +30,7 @@ import { cardWords } from './sandbox';
 
 const StripeCard = lazy(async () => ({ default: (await patiently(() => import('./StripeCard'))).StripeCard }));
 const BillingAddress = lazy(async () => ({ default: (await patiently(() => import('./BillingAddress'))).BillingAddress }));
+const PayLater = lazy(async () => ({ default: (await patiently(() => import('./PayLater'))).PayLater }));
 const PendingPayment = lazy(async () => ({ default: (await patiently(() => import('./PendingPayment'))).PendingPayment }));
 
 /** Why the last payment failed: words, and a code for it where there is one. */
@@ -54,7 +55,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(client.getQueryData<Order>(mutationKey) ?? order, token, versions.terms), onSettled: refresh });
   // Stripe reads the card from its form, which has to stay on the page until then.
   const readCard = useMutation({ mutationFn: (form: CardForm) => form.tokenize(), onSuccess: (token) => pay.mutate(token) });
-  // An invoice never changes, so an address that was typed is saved first, and a refused one stops the payment.
+  // The payment brings the invoice, so an address that was typed is saved first, and a refused one stops the payment.
   const billing = useRef<Billing>(null);
   const saveAddress = useMutation({ mutationFn: (form: Billing) => form.saveTyped() });
   const charge = () => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen));
@@ -102,7 +103,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const isDeclined = hasStatus(payError, 402); // whatever its code: there is one for each reason
   const why = isDeclined ? { reason: payError.message, code: payError.errors[0]?.code } : declined;
   const amount = money(totalOf(order), currency);
-  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={t`Reserved for you`} />;
+  const countdown = order.paysLater ? <Suspense fallback={null}><PayLater order={order} /></Suspense> : <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={t`Reserved for you`} />;
   if (totalOf(order) === 0) {
     return (
       <div className={css.pay}>

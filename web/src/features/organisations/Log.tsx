@@ -24,6 +24,10 @@ const orderActions = (): Record<string, string> => ({
   correct_address: t`Sent tickets to another address`,
   resend_tickets: t`Sent tickets again`,
   set_contact: t`Changed a buyer’s details`,
+  record_receipt: t`Recorded a payment`,
+  record_payback: t`Recorded money as paid back`,
+  move_deadline: t`Changed the time to pay`,
+  set_answers: t`Changed an order’s answers`,
   erase_contact: t`Erased a buyer’s details`,
 });
 
@@ -41,6 +45,7 @@ const otherActions = (): Record<string, string> => ({
   revoke_staff_link: t`Revoked a staff link`,
   open_payouts: t`Opened the payout settings`,
   set_invoice_details: t`Changed the invoice details`,
+  set_bank_account: t`Changed the bank account`,
   add_code: t`Created a code`,
   edit_code: t`Changed a code`,
   add_listing: t`Listed a ticket`,

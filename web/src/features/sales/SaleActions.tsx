@@ -174,7 +174,7 @@ function AmountRefund(props: Props): ReactNode {
 
 function Voiding({ sale, operatorToken }: Props): ReactNode {
   const command = useSaleCommand();
-  const { chosen, choice } = useTicketChoice(unrefundedTickets(sale).filter(isValid));
+  const { chosen, choice } = useTicketChoice(unrefundedTickets(sale).filter((item) => isValid(item) && sale.items.includes(item)));
   const ids = chosen.map(({ ticketId }) => ticketId);
   const run = ({ reason = '' }: Record<string, string>): Promise<void> =>
     command(async () => {

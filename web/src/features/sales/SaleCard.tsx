@@ -12,12 +12,15 @@ import css from './sales.module.css';
 // A cancelled show's tickets are `relisted` too, although nobody can buy them.
 const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket returned`, resold: t`Ticket resold` });
 
+const titles_max = 10; // the order's page lists all tickets
+
 export function SaleCard({ sale }: { sale: Sale }): ReactNode {
   const name = t`Order ${{ id: sale.orderNumber }}`;
   return (
     <article className={css.sale} aria-label={name}>
       <header>
-        {sale.items.map(({ ticketId, title, status, toReseller }) => (
+        {sale.items.length > titles_max && <h3 dir="auto">{`${sale.items.length} × ${sale.show?.title ?? ''}`}</h3>}
+        {sale.items.length <= titles_max && sale.items.map(({ ticketId, title, status, toReseller }) => (
           <div key={ticketId} className={css.actions}>
             <h3 dir="auto">{title}</h3>
             {status !== 'valid' && status !== 'unpaid' && <p className="soft">{ticketStates()[toReseller ? 'relisted' : status]}</p>}

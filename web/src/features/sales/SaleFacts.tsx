@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { FileLink } from '@/components/FileLink';
+import { countryName } from '@/lib/countries';
 import { money } from '@/lib/format';
 import { paymentNames } from '@/lib/office';
 import { percentText } from '@/lib/percent';
@@ -15,6 +16,7 @@ export const contactFacts = (contact: Sale['contact'] = {}): Fact[] => [
   [t`Name`, contact.name],
   [t`E-mail`, contact.email],
   [t`Postal address`, contact.address],
+  [t`Country`, contact.country && countryName(contact.country)],
   [t`Tax number`, contact.taxId],
 ];
 
@@ -38,13 +40,19 @@ export function Facts({ facts }: { facts: Fact[] }): ReactNode {
 /** A link cannot carry the operator's token, so the operator gets the documents' numbers without `hasLinks`. */
 export function SaleFacts({ sale, hasLinks }: { sale: Sale; hasLinks: boolean }): ReactNode {
   const currency = useCurrency();
-  const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, invoices = [] } = sale;
+  const { boxOffice, code, discount, bookingFee, taxRate, tax = 0, invoices = [], extras = [] } = sale;
+  const kept = extras.filter(({ status }) => status === 'valid' || status === 'unpaid');
+  const extraText = (name: string): string => {
+    const same = kept.filter((each) => each.name === name);
+    return `${same.length} × ${name} (${money(same.reduce((sum, { price }) => sum + price, 0), currency)})`;
+  };
   const facts: Fact[] = [
+    [t`Extras`, [...new Set(kept.map(({ name }) => name))].map(extraText).join(', ')],
     [t`Box office`, boxOffice && paymentNames()[boxOffice]],
     [t`Promo code`, code],
     [t`Discount`, discount && money(discount, currency)],
     [t`Included booking fee`, bookingFee && money(bookingFee, currency)],
-    [t`Included tax (${{ rate: percentText(taxRate ?? 0) }})`, taxRate !== undefined && money(tax, currency)],
+    [extras.some((each) => each.taxRate !== taxRate) ? t`Included tax` : t`Included tax (${{ rate: percentText(taxRate ?? 0) }})`, taxRate !== undefined && money(tax, currency)],
   ];
   return (
     <>

@@ -12,6 +12,7 @@ import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { PayBack } from './PayBack';
 import { isDisputed, isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
+import { Reservation } from './Reservation';
 import { SaleActions, TicketRefund } from './SaleActions';
 import { SaleFacts } from './SaleFacts';
 import { RefusalListener } from './useSaleCommand';
@@ -36,10 +37,13 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
   const { decimals } = useCurrency();
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
-  const isOwedAtCounter = sale.boxOffice !== undefined && owed > 0;
+  const isOwedAtCounter =
+    (sale.boxOffice !== undefined || Boolean(sale.payLater?.receipts.length)) && owed > 0;
+  const mayRecord = useSeller().may('counter') && operatorToken === undefined;
   const mayRefund = useMayRefund(sale, operatorToken);
   // PayBack refunds the rest of the sale, so it is offered only if that is exactly the debt.
-  const isAllOwed = isOwedAtCounter && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
+  const isAllOwed =
+    isOwedAtCounter && !sale.payLater && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
   // A new refund, a dispute, a lost ticket or a move closes the forms.
   const stage = [
     sale.refunds.length,
@@ -76,11 +80,12 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
       {/* The shop sends no money for the box office, so PayBack explains that debt. */}
       <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
       <RefusalListener value={(error) => setRefusal({ error, stage })}>
-        {isOwedAtCounter && (
+        {sale.payLater && <Reservation sale={sale} terms={sale.payLater} mayRecord={mayRecord} />}
+        {isOwedAtCounter && sale.orderStatus !== 'created' && (
           <PayBack
             key={`owed ${stage}`}
             sale={sale}
-            mayRecord={isAllOwed && operatorToken === undefined && mayRefund}
+            mayRecord={mayRecord && (isAllOwed || sale.payLater !== undefined)}
           />
         )}
         {isNotCovered(sale.refunds.at(-1)) && (
@@ -98,7 +103,7 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
               : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
           </Notice>
         )}
-        {isPaid && mayRefund && !isAllOwed && (
+        {isPaid && mayRefund && !isAllOwed && !(sale.payLater && isOwedAtCounter) && (
           <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />
         )}
         {refunding && ticket && (

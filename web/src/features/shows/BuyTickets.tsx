@@ -9,22 +9,26 @@ import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { Select } from '@/components/Select';
 import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
+import { answersBody, ticketsIn } from '@/lib/answers';
 import { isRefusal } from '@/lib/api';
+import { serverNow } from '@/lib/clock';
 import { money } from '@/lib/format';
 import { guestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { patiently } from '@/lib/patiently';
 import { navigate, wayIn } from '@/lib/router';
-import type { Order } from '@/lib/schema';
+import type { Order, Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 import { readStored } from '@/lib/storage';
 import { queuedVisitor } from '@/lib/visitor';
+import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { exchangeFor, withCount } from './bestAvailable';
+import { chosenAmong, extraLines, wantedExtras } from './extras';
 import { putGuestName } from './guestName';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
@@ -38,6 +42,7 @@ import { type Cart, forgetCart, shareCart, useCart } from './useCart';
 import { useRequestedSeats } from './useRequestedSeats';
 
 const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
+const Additions = lazy(async () => ({ default: (await patiently(() => import('./Additions'))).Additions }));
 
 const order_tickets_max = 100;
 
@@ -78,7 +83,16 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
   const wanted = { ...cart, seats: cart.seats.filter(({ index }) => requested.has(index) || !isLost(live?.bits, index)) };
   const count = sumOf(offers, (offer) => countOf(wanted, offer));
   const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(wanted, offer));
-  const amount = totalOf(show, offers.map((offer) => [offer, countOf(wanted, offer)]), currency);
+  const extras = show.extras?.filter((each) => each.onSale !== false && (!each.hidden || takesCode(each))) ?? [];
+  const choice = cart.extras ?? {};
+  const amount = totalOf(show, [...offers.map((offer): [Offer, number] => [offer, countOf(wanted, offer)]), ...extraLines(extras, choice, currency)], currency);
+  const items = itemsOf(offers, wanted, hall);
+  const seatNames = new Map(seats.flatMap(({ index }) => (hall?.seats[index] ? [[ticketIdOf(hall, hall.seats[index]), nameWithKind(hall.seats[index])]] : [])));
+  const tickets = ticketsIn(items, (id) => seatNames.get(id) ?? '');
+  const mayPayLater = show.payLaterDays !== undefined && amount > 0;
+  const additions = { extras: wantedExtras(extras, choice, currency), ...answersBody(show.questions, tickets, cart.answers) };
+  const usesCode = withCode > 0 || chosenAmong(extras, choice).some(takesCode);
+  const [refusal, setRefusal] = useState<unknown>();
   const total = amount === 0 ? t`Free` : money(amount, currency);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
   const mostWithCode = show.code?.maxTickets ?? Infinity;
@@ -98,6 +112,9 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
         <ul className={css.stack}>
           {offers.map((offer) => hasPlaces(offer) && <Quantity key={offer.name} {...shop} cart={wanted} offer={offer} />)}
         </ul>
+        {show.categories.map(({ name, hidden, onSale, saleOpensAt, saleOpensAtUtc }) => onSale === false && !hidden && (
+          <p key={name} className={css.small} dir="auto">{saleOpensAt && Date.parse(saleOpensAtUtc ?? '') > serverNow() ? t`${name} goes on sale on ${{ time: venueTime(saleOpensAt, show.timeZone) }}.` : t`${name} is no longer on sale.`}</p>
+        ))}
         {included && <p className={css.small}>{included}</p>}
         {show.returnHoursBefore !== undefined && <p className={css.small}>{returnText(show, currency)}</p>}
         {seated > 1 && (
@@ -117,6 +134,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
       )}
+      <Suspense fallback={null}>{count > 0 && (extras.length > 0 || show.questions !== undefined || mayPayLater) && <Additions {...{ show, extras, tickets, mayPayLater, cart, change }} error={refusal} />}</Suspense>
       <div className={css.checkout} data-ready={count > 0}>
         <p role="status" className={css.total}>
           {count > 0 && (
@@ -128,7 +146,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
         {isOverCode && <Notice tone="bad">{codeLimitText(mostWithCode)}</Notice>}
         {isWaiting && <p>{t`You can order when it is your turn. Nothing is reserved until then.`}</p>}
         {/* The server refuses a code that applies to none of the tickets. */}
-        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} items={itemsOf(offers, wanted, hall)} hall={hall} label={label} code={withCode > 0 ? show.code?.code : undefined} />}
+        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} wish={{ items, ...additions }} later={mayPayLater ? cart.later : undefined} hall={hall} label={label} code={usesCode ? show.code?.code : undefined} onRefused={setRefusal} />}
       </div>
     </div>
   );
@@ -153,6 +171,8 @@ function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer
         <p className={css.small}>
           {owner ? t`Same places as ${{ name: owner.name }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
+        {offer.saleClosesAt && <p className={css.small}>{t`On sale until ${{ time: venueTime(offer.saleClosesAt, show.timeZone) }}`}</p>}
+        {offer.entry && <p className={css.small}>{offer.entry === 'daily' ? t`Admits once on each day` : t`Admits from ${{ before: offer.entryMinutesBefore ?? 0 }} minutes before the start until ${{ after: offer.entryMinutesAfter ?? 0 }} minutes after it`}</p>}
         {accessible > 0 && <p className={css.small}>{t`Wheelchair or companion places among them: ${{ count: accessible }}. Choose those on the map.`}</p>}
       </div>
       <Stepper category={offer.name} value={count} most={most} onChange={setCount} />
@@ -230,7 +250,7 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
   );
 }
 
-function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): object[] {
+function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): NonNullable<Schemas['BoxOfficeSale']['items']> {
   return offers.flatMap(({ name: category, number }) => {
     const quantity = cart.quantities[number];
     const seats = cart.seats.filter((each) => each.category === number).flatMap(({ index }) => hall?.seats[index] ?? []);
@@ -239,18 +259,28 @@ function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): object[] 
   });
 }
 
-function Checkout({ show, cart, seats, items, hall, label, code }: Shop & { items: object[]; hall: Hall | undefined; label: string | null; code: string | undefined }) {
+interface CheckoutProps extends Shop {
+  wish: object;
+  later: Cart['later'];
+  hall: Hall | undefined;
+  label: string | null;
+  code: string | undefined;
+  onRefused: (error: unknown) => void;
+}
+
+function Checkout({ show, cart, seats, wish, later, hall, label, code, onRefused }: CheckoutProps) {
   const user = useCurrentUser();
   const client = useQueryClient();
   const { guestCheckout, versions } = useShop();
   const [isAsking, setAsking] = useState(false);
-  const order = { showId: show.id, items, code, termsVersion: versions.terms };
+  const order = { showId: show.id, ...wish, code, termsVersion: versions.terms, ...(user && later ? { payLater: true, ...later } : {}) };
   const reserve = useMutation({
     mutationFn: async (sent: Attempt): Promise<Order> => {
       const placed = await once<Order>(`show:${show.id}`, '/api/orders', sent.order, { visitor: queuedVisitor(show.id) });
-      await putGuestName(placed.id, user?.email);
+      if (!later?.invoice) await putGuestName(placed.id, user?.email);
       return placed;
     },
+    onError: onRefused,
     onSuccess: () => {
       forgetCart(show.id);
       void client.invalidateQueries({ queryKey: keys.myOrders });
@@ -270,7 +300,7 @@ function Checkout({ show, cart, seats, items, hall, label, code }: Shop & { item
       {show.needsAccount && !error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
       {isGuest && isAsking && isReady ? (
         <Suspense fallback={null}>
-          <GuestForm showId={show.id} label={label} order={order} />
+          <GuestForm showId={show.id} label={label} order={order} onRefused={onRefused} />
         </Suspense>
       ) : (
         (user !== null || isGuest) && (

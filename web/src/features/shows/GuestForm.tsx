@@ -13,7 +13,7 @@ import { asVisitor } from '@/lib/visitor';
 import { forgetGuestName, keepGuestName } from './guestName';
 import { forgetCart, shareCart } from './useCart';
 
-export function GuestForm({ showId, label, order }: { showId: string; label: string; order: object }): ReactNode {
+export function GuestForm({ showId, label, order, onRefused }: { showId: string; label: string; order: object; onRefused: (error: unknown) => void }): ReactNode {
   const { sendsMail } = useShop();
   const [refused, setRefused] = useState<{ error: unknown; email: string }>();
   const needsProof = useProofHelps(refused?.error);
@@ -21,6 +21,7 @@ export function GuestForm({ showId, label, order }: { showId: string; label: str
     const body = { ...order, name, email: email.trim() };
     const { orderId, token } = await asVisitor((bearer) => once<{ orderId: string; token: string }>(`show:${showId}`, '/api/guests/orders', body, { bearer })).catch((error: unknown) => {
       setRefused({ error, email: body.email });
+      onRefused(error);
       keepGuestName({ name, email: body.email });
       throw error;
     });

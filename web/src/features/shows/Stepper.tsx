@@ -4,12 +4,13 @@ import css from './shows.module.css';
 
 interface Props {
   category: string;
+  isExtra?: boolean;
   value: number;
   most: number;
   onChange: (value: number) => void;
 }
 
-export function Stepper({ category, value, most, onChange }: Props) {
+export function Stepper({ category, isExtra, value, most, onChange }: Props) {
   const set = (wanted: number) => onChange(Math.max(0, Math.min(most, wanted)));
   // At a limit a button is only marked as disabled, so that it keeps the focus.
   return (
@@ -18,7 +19,7 @@ export function Stepper({ category, value, most, onChange }: Props) {
         −
       </button>
       <input
-        aria-label={t`Number of tickets: ${category}`}
+        aria-label={isExtra ? t`Quantity: ${category}` : t`Number of tickets: ${category}`}
         inputMode="numeric"
         autoComplete="off"
         disabled={most === 0}

@@ -27,7 +27,7 @@ export function offersOf(show: Show, live: AvailabilityUpdate | undefined): Offe
       const accessible = left === undefined ? category.accessible : counts?.accessible?.[counted];
       return { ...category, number: numberOf(category, position), left: left ?? category.available ?? 0, accessible: accessible ?? 0 };
     })
-    .filter((offer) => takesCode(offer) || !(offer.hidden || isPresale(show)));
+    .filter((offer) => offer.onSale !== false && (takesCode(offer) || !(offer.hidden || isPresale(show))));
 }
 
 /** The offers for the seats of a plan's category: those of the code first, and otherwise that category itself. */

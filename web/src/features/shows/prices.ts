@@ -10,12 +10,15 @@ export const priceToPay = (category: ShowCategory): number => category.codePrice
 
 const whole_rate = 100_000; // a rate has three decimals
 
-/** What an order of these categories and quantities costs. Added tax is rounded once for the order. */
+/** What an order of these categories and quantities costs. Added tax is rounded once for each rate. */
 export function totalOf({ taxRate }: Pick<Show, 'taxRate'>, lines: [ShowCategory, number][], { decimals }: Currency): number {
   const unit = 10 ** decimals;
-  const minor = lines.reduce((sum, [category, count]) => sum + Math.round((category.netPrice ?? priceToPay(category)) * unit) * count, 0);
-  const rate = lines.some(([{ netPrice }]) => netPrice !== undefined) ? Math.round((taxRate ?? 0) * 1000) : 0;
-  return (minor + Math.round((minor * rate) / whole_rate)) / unit;
+  const sums = new Map<number, number>(); // by the rate that is added
+  for (const [category, count] of lines) {
+    const rate = category.netPrice === undefined ? 0 : Math.round((category.taxRate ?? taxRate ?? 0) * 1000);
+    sums.set(rate, (sums.get(rate) ?? 0) + Math.round((category.netPrice ?? priceToPay(category)) * unit) * count);
+  }
+  return [...sums].reduce((sum, [rate, minor]) => sum + minor + Math.round((minor * rate) / whole_rate), 0) / unit;
 }
 
 export function returnText({ returnHoursBefore: hours, returnFee = 0 }: Pick<Show, 'returnHoursBefore' | 'returnFee'>, currency: Currency): string | null {

@@ -1,11 +1,17 @@
 // What a visitor has picked. It survives a reload and the detour to sign in.
 import { useEffect, useState } from 'react';
+import type { Address } from '@/components/AddressFields';
+import type { Given } from '@/lib/answers';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
+import type { ExtraChoice } from './extras';
 
 export interface Cart {
   quantities: Record<number, number>; // by category number
   seats: { index: number; category: number }[];
   together: boolean;
+  extras?: ExtraChoice;
+  answers?: Given;
+  later?: Address & { invoice: boolean }; // present if the buyer wants to pay later
 }
 
 const nameFor = (showId: string) => `usher:cart:${showId}`;

@@ -9,6 +9,7 @@ import { Sold } from '@/features/boxOffice/Sold';
 import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
 import { useStaffSale } from '@/features/sales/api';
 import { OwedSales } from '@/features/sales/OwedSales';
+import { Reservations } from '@/features/sales/Reservations';
 import { SaleCard } from '@/features/sales/SaleCard';
 import type { Show } from '@/features/shows/api';
 import { serverNow } from '@/lib/clock';
@@ -29,12 +30,13 @@ export function BoxOfficePage(): ReactNode {
   return (
     <Permitted to="counter">
       <Page title={t`Box office`}>
-        <PageHead title={t`Box office`} lead={t`Sell for cash or at your own card terminal, and issue complimentary tickets. This is not a certified till.`} />
+        <PageHead title={t`Box office`} lead={t`Sell for cash or at your own card terminal, reserve tickets, and issue complimentary ones. This is not a certified till.`} />
         <Section title={t`Sell tickets`}>
           <ChosenShow offers={isOpen} poll_ms={show_poll_ms}>
             {(show) => <Customer show={show} />}
           </ChosenShow>
         </Section>
+        <Reservations />
         <Takings />
         <OwedSales />
       </Page>

@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Loading } from '@/components/Loading';
 import { Page, PageHead } from '@/components/Page';
+import { BankAccount } from '@/features/invoices/BankAccount';
 import { InvoiceDetails, useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
 import { Reports } from '@/features/invoices/Reports';
 import { Permitted } from './Permitted';
@@ -25,6 +26,7 @@ function Content(): ReactNode {
     <>
       {details.name && <Reports key={details.timeZone} timeZone={details.timeZone} />}
       <InvoiceDetails details={details} />
+      {details.name && <BankAccount />}
     </>
   );
 }

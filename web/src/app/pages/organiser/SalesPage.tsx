@@ -2,11 +2,14 @@ import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
+import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
 import { Balance, DashboardLink } from '@/features/ledger/Balance';
+import { Books } from '@/features/ledger/Books';
 import { OwnStatements } from '@/features/ledger/Statements';
 import { Payouts } from '@/features/sales/Payouts';
 import { SellerTotals } from '@/features/sales/SellerTotals';
 import { useSeller } from '@/lib/seller';
+import { useConfig } from '@/lib/session';
 import { Permitted } from './Permitted';
 
 export function SalesPage(): ReactNode {
@@ -20,8 +23,20 @@ export function SalesPage(): ReactNode {
         <Payouts whenActive={may('own') ? <DashboardLink /> : null} />
         {may('manage') && <Balance />}
         {may('manage') && <SellerTotals />}
-        {may('manage') && <OwnStatements />}
+        {may('manage') && <Months />}
       </Page>
     </Permitted>
+  );
+}
+
+function Months(): ReactNode {
+  const { connect } = useConfig();
+  const { data, failureReason } = useInvoiceDetails();
+  if (!data && !failureReason) return null;
+  return (
+    <>
+      {!connect && <Books />}
+      <OwnStatements timeZone={data?.name ? data.timeZone : 'UTC'} />
+    </>
   );
 }

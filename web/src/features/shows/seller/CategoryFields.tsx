@@ -7,7 +7,9 @@ import { fieldErrors } from '@/components/Notice';
 import { Select } from '@/components/Select';
 import { signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
+import type { ShowCategory } from '../api';
 import css from '../shows.module.css';
+import { type TypeEdits, TypeFields } from './TypeFields';
 
 const shared = 'shared:';
 
@@ -19,6 +21,8 @@ export interface CategoryDraft {
   hidden: boolean;
   isFixed: boolean; // it is published or has seats, so it cannot be removed or get other places
   storedName?: string; // absent for a new one
+  stored?: ShowCategory;
+  rules?: TypeEdits;
 }
 
 interface Props {
@@ -71,6 +75,7 @@ export function CategoryFields({ categories, error, onChange }: Props) {
                 {t`Remove`}
               </Button>
             )}
+            <TypeFields hasEntry stored={category.stored} edits={category.rules} errors={errors} onChange={(rules) => set({ rules })} />
           </fieldset>
         );
       })}

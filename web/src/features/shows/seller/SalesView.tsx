@@ -36,6 +36,7 @@ export function SalesView({ show }: { show: Show }) {
       <a href={`/api/shows/${show.id}/sales.csv?separator=${separator}`} download>
         {t`Export CSV`}
       </a>
+      {sales.extras && <a href={`/api/shows/${show.id}/extras.csv?separator=${separator}`} download>{t`Export extras`}</a>}
     </div>
   );
   return (
@@ -60,7 +61,7 @@ export function SalesView({ show }: { show: Show }) {
           </tr>
         </thead>
         <tbody>
-          {sales.categories.map((category) => (
+          {[...sales.categories, ...(sales.extras ?? [])].map((category) => (
             <tr key={category.name}>
               <th scope="row">
                 <CategoryName name={category.name} hidden={show.categories.find(({ name }) => name === category.name)?.hidden} />

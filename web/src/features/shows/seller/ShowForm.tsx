@@ -9,6 +9,7 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import { TextArea } from '@/components/TextArea';
+import type { Question } from '@/lib/answers';
 import { command } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import type { Currency } from '@/lib/format';
@@ -16,13 +17,16 @@ import { once } from '@/lib/intent';
 import { inField, tidyPrice } from '@/lib/price';
 import { navigate } from '@/lib/router';
 import { useSeller } from '@/lib/seller';
-import { useCurrency } from '@/lib/session';
+import { useConfig, useCurrency } from '@/lib/session';
 import { keyOf, pathOf, type Staged } from '../api';
 import { dateFieldNames, DateFields } from '../productions/DateFields';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
+import { extra_fields, extraBody, type ExtraDraft, extraDraftsOf, ExtraFields } from './ExtraFields';
 import { pricing_fields, type PricingEdits, PricingFields } from './PricingFields';
+import { question_fields, questionBody, QuestionEditor } from './QuestionEditor';
 import { timeInputType } from './timeErrors';
+import { type_fields } from './TypeFields';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const fieldLabels = () => ({
@@ -46,6 +50,10 @@ const fieldLabels = () => ({
   resaleCapPercent: t`Resale cap`,
   returnHoursBefore: t`Returns close`,
   returnFee: t`Return fee`,
+  resaleFee: t`Resale fee`,
+  payLaterDays: t`Time to pay later`,
+  payLaterPlaces: t`Limit on paying later`,
+  addressAbove: t`Ask for an address above`,
 });
 
 const fieldHints = () => ({
@@ -65,12 +73,17 @@ const fieldHints = () => ({
   resaleCapPercent: t`Percent of the original price. Empty: no cap. 0 forbids resale.`,
   returnHoursBefore: t`Hours before the start. Empty: buyers cannot return paid tickets themselves.`,
   returnFee: t`What you keep of each returned ticket. Empty: nothing.`,
+  resaleFee: t`What you keep of the reseller’s refund. Empty: nothing.`,
+  payLaterDays: t`Days. Empty: online buyers pay at once.`,
+  payLaterPlaces: t`How many tickets online buyers may have reserved at a time.`,
+  addressAbove: t`Larger orders are asked for an invoice address. Empty: it is optional.`,
 } as Record<string, string>);
 
 type Name = keyof ReturnType<typeof fieldLabels>;
-type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; dates?: string[]; needsAccount?: boolean };
+type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; extras?: ExtraDraft[]; questions?: Question[]; dates?: string[]; needsAccount?: boolean };
 
 const minute_fields = ['doorsMinutesBefore', 'durationMinutes', 'saleClosesMinutesBefore'] as const;
+const amount_fields = ['returnFee', 'resaleFee', 'addressAbove'] as const;
 
 const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
   inOwnOrder(show.categories).map(({ name, price, capacity, sharesWith = '', hidden = false, seats }) => ({
@@ -80,33 +93,39 @@ const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
     sharesWith,
     hidden,
     storedName: name,
+    stored: show.categories.find((each) => each.name === name),
     isFixed: show.status !== 'draft' || (Boolean(seats) && !sharesWith),
   }));
 
 function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): object {
   // What is not a number goes as it was typed, and the server names the field.
   const minutes = minute_fields.map((name) => [name, edits[name]?.trim()] as const).map(([name, text]) => [name, text === '' ? null : /^\d+$/.test(text ?? '') ? Number(text) : text] as const);
-  const categories = edits.categories?.map(({ name, price, capacity, sharesWith, hidden, storedName }) => {
+  const categories = edits.categories?.map(({ name, price, capacity, sharesWith, hidden, storedName, rules }) => {
     const isRenamed = storedName !== name && show?.categories.some((each) => each.name === storedName);
-    return { name, price: tidyPrice(price, currency), capacity, sharesWith, hidden, formerName: isRenamed ? storedName : undefined };
+    return { name, price: tidyPrice(price, currency), capacity, sharesWith, hidden, ...rules, formerName: isRenamed ? storedName : undefined };
   });
-  const pricing = { taxRate: edits.taxRate?.trim(), bookingFee: edits.bookingFee && tidyPrice(edits.bookingFee, currency), returnFee: edits.returnFee && tidyPrice(edits.returnFee, currency) };
-  return { ...edits, ...Object.fromEntries(minutes), ...pricing, categories };
+  const pricing = { taxRate: edits.taxRate?.trim(), bookingFee: edits.bookingFee && tidyPrice(edits.bookingFee, currency) };
+  const amounts = amount_fields.map((name) => [name, edits[name] && tidyPrice(edits[name], currency)] as const);
+  const additions = { extras: edits.extras?.map((each) => extraBody(each, currency)), questions: edits.questions?.map(questionBody) };
+  return { ...edits, ...Object.fromEntries([...minutes, ...amounts]), ...pricing, ...additions, categories };
 }
 
-export type ShowFormPart = 'details' | 'rules' | 'prices';
+export type ShowFormPart = 'details' | 'rules' | 'prices' | 'extras';
 
-const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent', 'returnHoursBefore', 'returnFee'];
+const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent', 'returnHoursBefore', 'payLaterDays', 'payLaterPlaces', ...amount_fields];
 
-/** Without `part`, it has all fields. */
+/** Without `part`, it has all fields but the extras and questions. */
 export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; part?: ShowFormPart; onUnsaved?: OnUnsaved }) {
   const { organisation } = useSeller();
   const client = useQueryClient();
   const currency = useCurrency();
+  const { connect } = useConfig();
   const id = useId();
   const [edits, setEdits] = useState<Edits>(show ? {} : { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone });
   useUnsaved(Object.keys(edits).length > 0, onUnsaved);
   const categories = edits.categories ?? (show ? draftsOf(show, currency) : []);
+  const extras = edits.extras ?? (show ? extraDraftsOf(show, currency) : []);
+  const questions = edits.questions ?? show?.questions ?? [];
   const save = useMutation({
     mutationFn: (sent: Edits) => {
       const body = bodyOf(sent, show, currency);
@@ -127,11 +146,14 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
   );
   const time = (name: Name) => field(name, { type: timeInputType(valueOf(name), fieldErrors(error, name)) });
   const minutes = (name: Name) => field(name, { inputMode: 'numeric' });
+  const amount = (name: (typeof amount_fields)[number]) => field(name, { inputMode: 'decimal', value: edits[name] ?? (show?.[name] ? inField(show[name].toFixed(currency.decimals)) : '') });
   const isShow = kind === 'show';
   const absent: readonly string[] = isShow ? minute_fields : ['startsAt', 'doorsAt', 'endsAt', 'saleClosesAt'];
   const has = (wanted: ShowFormPart): boolean => (part ?? wanted) === wanted;
-  const price_fields = [...pricing_fields, ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
-  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => !absent.includes(name) && has(rule_fields.includes(name) ? 'rules' : 'details')), ...dateFieldNames(save.variables?.dates), ...(has('prices') ? price_fields : [])];
+  const fieldsOf = (list: string, rows: unknown[], names: string[]) => rows.flatMap((_, i) => names.map((name) => `${list}[${i}].${name}`));
+  const price_fields = [...pricing_fields, ...fieldsOf('categories', categories, ['name', 'price', 'capacity', ...type_fields])];
+  const addition_fields = [...fieldsOf('extras', extras, extra_fields), ...fieldsOf('questions', questions, question_fields)];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => !absent.includes(name) && has(rule_fields.includes(name) ? 'rules' : 'details')), ...dateFieldNames(save.variables?.dates), ...(has('prices') ? price_fields : []), ...(part === 'extras' ? addition_fields : [])];
 
   const details = (
     <>
@@ -168,7 +190,11 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
         {field('offerMinutes', { inputMode: 'numeric' })}
         {field('resaleCapPercent', { inputMode: 'numeric' })}
         {field('returnHoursBefore', { inputMode: 'numeric' })}
-        {field('returnFee', { inputMode: 'decimal', value: edits.returnFee ?? (show?.returnFee ? inField(show.returnFee.toFixed(currency.decimals)) : '') })}
+        {amount('returnFee')}
+        {(!connect || show?.resaleFee !== undefined) && amount('resaleFee')}
+        {(!connect || show?.payLaterDays !== undefined) && field('payLaterDays', { inputMode: 'numeric' })}
+        {valueOf('payLaterDays') && field('payLaterPlaces', { inputMode: 'numeric' })}
+        {amount('addressAbove')}
       </div>
       <Check checked={edits.needsAccount ?? show?.needsAccount ?? false} onChange={({ target }) => setEdits({ ...edits, needsAccount: target.checked })}>{t`Sell only to accounts with a confirmed e-mail address`}</Check>
     </>
@@ -180,10 +206,12 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
     </>
   );
   return (
-    <Form label={part === 'prices' ? t`Prices` : part === 'rules' ? t`Sale rules` : t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
+    <Form label={part === 'prices' ? t`Prices` : part === 'rules' ? t`Sale rules` : part === 'extras' ? t`Extras and questions` : t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
       {has('details') && details}
       {has('prices') && prices}
       {has('rules') && rules}
+      {part === 'extras' && <ExtraFields extras={extras} isDraft={show?.status === 'draft'} error={error} onChange={(changed) => setEdits({ ...edits, extras: changed })} />}
+      {part === 'extras' && <QuestionEditor questions={questions} error={error} onChange={(changed) => setEdits({ ...edits, questions: changed })} />}
       <ErrorNotice error={error} fields={shownAtFields} actions={approvalAction(error)} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>

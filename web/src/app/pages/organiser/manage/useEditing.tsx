@@ -24,6 +24,7 @@ export function useEditing(show: Staged, marks: ReactNode): Editing {
   const [hasPrices, setPrices] = useState(false);
   const [hasDetails, setDetails] = useState(false);
   const [hasRules, setRules] = useState(false);
+  const [hasExtras, setExtras] = useState(false);
   const isOpen = show.status !== 'cancelled';
   const edits = isOpen && may('edit');
   const imports = show.status === 'draft' && may('edit');
@@ -63,6 +64,12 @@ export function useEditing(show: Staged, marks: ReactNode): Editing {
     tabs: [
       (imports || hasMarks) && { name: 'seats', label: t`Seats`, content: seats, isForm: imports },
       edits && { name: 'prices', label: t`Prices`, content: prices, isForm: true },
+      edits && {
+        name: 'extras',
+        label: t`Extras and questions`,
+        content: form('extras', setExtras),
+        isForm: true,
+      },
       edits && { name: 'details', label: t`Details`, content: details, isForm: true },
       edits && { name: 'rules', label: t`Sale rules`, content: rules, isForm: true },
       edits && { name: 'picture', label: t`Picture`, content: <PictureForm show={show} /> },
@@ -70,6 +77,7 @@ export function useEditing(show: Staged, marks: ReactNode): Editing {
     unsaved: [
       hasSeats && t`Import or discard the previewed seats first.`,
       hasPrices && t`Save your changes to the prices first.`,
+      hasExtras && t`Save your changes to the extras and questions first.`,
       hasDetails && t`Save your changes to the details first.`,
       hasRules && t`Save your changes to the sale rules first.`,
     ].filter((sentence) => sentence !== false),

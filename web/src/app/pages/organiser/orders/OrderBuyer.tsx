@@ -38,7 +38,7 @@ export function OrderBuyer({ desk, sale, buyer, isAtCounter }: Props): ReactNode
       if (voidsPrintedTickets(sale, contact)) setMustReprint(true);
       close();
     };
-  const corrects = isAtCounter && sale.boxOffice !== undefined;
+  const corrects = isAtCounter && (sale.boxOffice ?? sale.payLater) !== undefined;
   return (
     <>
       {facts.some(([, value]) => value) ? (

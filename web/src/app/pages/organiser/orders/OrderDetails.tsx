@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Loading } from '@/components/Loading';
 import office from '@/components/office.module.css';
 import { Section } from '@/components/Page';
+import { SaleAnswers } from '@/components/SaleAnswers';
 import { OrderMail } from '@/features/audience/OrderMail';
 import { PrintTickets } from '@/features/boxOffice/Sold';
 import { useStaffSale } from '@/features/sales/api';
@@ -96,7 +97,10 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
         <div>
           <Section
             title={t`Tickets`}
-            beside={isAtCounter && sale.boxOffice && <PrintTickets sale={sale} />}
+            beside={
+              isAtCounter &&
+              (sale.boxOffice ?? sale.payLater?.byStaff) && <PrintTickets sale={sale} />
+            }
           >
             <OrderTickets
               sale={sale}
@@ -127,6 +131,13 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
             <Section title={t`Buyer`}>
               <OrderBuyer desk={desk} sale={sale} buyer={order.buyer} isAtCounter={isAtCounter} />
             </Section>
+          )}
+          {sale.showId && (
+            <SaleAnswers
+              sale={sale}
+              showId={sale.showId}
+              mayChange={isAtCounter && !order.resale}
+            />
           )}
           {(knowsBuyer || !order.resale) && (
             <Section title={t`Mail`}>

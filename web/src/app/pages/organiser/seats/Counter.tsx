@@ -10,12 +10,15 @@ import { type Basket, Checkout } from '@/features/boxOffice/Checkout';
 import { useCode } from '@/features/boxOffice/useCode';
 import { hasPlaces, isSameName, type Show, type ShowCategory } from '@/features/shows/api';
 import { exchangeFor, withCount } from '@/features/shows/bestAvailable';
+import { ExtraList } from '@/features/shows/ExtraList';
+import { type ExtraChoice, extraLines, wantedExtras } from '@/features/shows/extras';
 import { type Hall, type Seat, ticketIdOf } from '@/features/shows/map/hall';
 import { nameWithKind } from '@/features/shows/map/kinds';
 import { Stepper } from '@/features/shows/Stepper';
 import { useRequestedSeats } from '@/features/shows/useRequestedSeats';
 import { priceToPay, totalOf } from '@/features/shows/prices';
 import { announce } from '@/lib/announce';
+import { ticketsIn } from '@/lib/answers';
 import { type Currency, money } from '@/lib/format';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
@@ -29,13 +32,14 @@ interface Cart {
   quantities: Map<string, number>;
   places: { seat: Seat; category: string }[];
   together: boolean;
+  extras: ExtraChoice;
 }
 
 const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
 
 function basketOf(show: Show, cart: Cart, hall: Hall | undefined, withCode: (category: ShowCategory) => ShowCategory, currency: Currency): Basket {
-  const basket: Basket = { items: [], count: 0, total: 0 };
-  const lines: [ShowCategory, number][] = [];
+  const basket: Basket = { items: [], tickets: [], extras: wantedExtras(show.extras ?? [], cart.extras, currency), count: 0, total: 0 };
+  const lines = extraLines(show.extras?.map(withCode) ?? [], cart.extras, currency);
   for (const each of show.categories) {
     const category = each.name;
     const quantity = cart.quantities.get(category) ?? 0;
@@ -45,17 +49,18 @@ function basketOf(show: Show, cart: Cart, hall: Hall | undefined, withCode: (cat
     basket.count += quantity + ticketIds.length;
     lines.push([withCode(each), quantity + ticketIds.length]);
   }
-  return { ...basket, total: totalOf(show, lines, currency) };
+  const seatNames = new Map(cart.places.map(({ seat }) => [hall && ticketIdOf(hall, seat), nameWithKind(seat)]));
+  return { ...basket, tickets: ticketsIn(basket.items, (id) => seatNames.get(id) ?? ''), total: totalOf(show, lines, currency) };
 }
 
 export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => void }): ReactNode {
   const currency = useCurrency();
   const seats = useSeats(show);
   const code = useCode(show.id);
-  const [cart, setCart] = useState<Cart>({ quantities: new Map(), places: [], together: true });
+  const [cart, setCart] = useState<Cart>({ quantities: new Map(), places: [], together: true, extras: {} });
   const chosen = useMemo(() => cart.places.map(({ seat }) => seat), [cart.places]);
   const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? ''));
-  const withCode = (category: ShowCategory): ShowCategory => code.applied?.categories.find((each) => each.name === category.name && each.codePrice !== undefined) ?? category;
+  const withCode = (category: ShowCategory): ShowCategory => [...(code.applied?.categories ?? []), ...(code.applied?.extras ?? [])].find((each) => each.name === category.name && each.codePrice !== undefined) ?? category;
   const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceToPay(withCode(category)), currency)}` : '');
   // A seat that somebody else has taken stays in the list, but is neither counted nor sold.
   const requested = useRequestedSeats(`counter:${show.id}`, seats.hall);
@@ -119,6 +124,8 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
         <h3 {...outcomeProps}>{t`Tickets`}</h3>
         <ul className={css.stack}>{show.categories.map((category, position) => hasPlaces(category) && quantityLine(category, position))}</ul>
         {seated > 1 && <Check checked={cart.together} onChange={({ target }) => setCart({ ...cart, together: target.checked })}>{t`Seats next to each other`}</Check>}
+        {show.extras && <h3>{t`Extras`}</h3>}
+        {show.extras && <ExtraList extras={show.extras.map(withCode)} choice={cart.extras} onChange={(extras) => setCart({ ...cart, extras })} />}
       </div>
       {show.seats > 0 && <SeatPicker seats={seats} chosen={chosen} legendOf={(name) => priced(named(name))} onAdd={add} onRemove={remove} />}
       {/* The chosen seats come after the map, which would otherwise move under a finger. */}
@@ -128,7 +135,7 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
             {cart.places.map(seatLine)}
           </ul>
         )}
-        <Checkout showId={show.id} basket={basket} code={code} onSold={onSold} />
+        <Checkout show={show} basket={basket} code={code} onSold={onSold} />
       </div>
     </div>
   );
