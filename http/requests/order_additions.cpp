@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/shows/local_time.hpp"
+#include "base/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/requests/shows/cells.hpp"
@@ -97,6 +98,11 @@ Validated<OrderRequest> with_additions(OrderRequest order, const JsonValue& body
     additions.pay_later = PayLater{is_at_counter};
     form.read_flag({"invoice", phrase("Invoice")}, body.find("invoice"),
                    additions.pay_later->wants_invoice);
+    for (const auto& field : {FormReader::Field{"name", phrase("The name")},
+                              FormReader::Field{"address", phrase("The address")}})
+      if (additions.pay_later->wants_invoice &&
+          trimmed(body.text_of(field.name), " \t\r\n").empty())
+        form.complain(field, phrase("is required for an invoice"));
   }
   if (pays_later && !is_at_counter) {
     auto contact = read_contact(body);

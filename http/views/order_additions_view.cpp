@@ -40,8 +40,7 @@ void write_pay_later(JsonWriter& json, const OrderId& id, const Order::State& or
   if (!terms) return;
   json.key("payLater").begin_object().field("payBy", iso_time(order.deadline));
   json.field("byStaff", terms->by_staff).field("reference", payment_reference(id));
-  write_money(json, "due", order.has_ended() ? Money{} : amount_due(order, Tender::transfer),
-              currency);
+  write_money(json, "due", order.has_ended() ? Money{} : amount_due(order), currency);
   if (terms->bank) write_bank_account(json.key("bank"), *terms->bank);
   json.key("receipts").begin_array();
   for (const Order::Payment& payment : order.payments) {

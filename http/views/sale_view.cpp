@@ -70,12 +70,6 @@ const Order::Payment* shown_payment(const Order::State& order) {
   return last == order.payments.rend() ? nullptr : &*last;
 }
 
-// An instalment is recorded as paid back when it becomes a part of the sale.
-bool is_real(const Order::State& order, const Order::Payment& payment, const Refund& refund) {
-  return payment.status != Order::PaymentStatus::unapplied ||
-         !order.find_payment(PaymentId{refund.id.bytes()});
-}
-
 void write_attempt(JsonWriter& json, const Order::Payment& payment, SaleViewer viewer) {
   json.begin_object().field("id", payment.id.hex()).field("status", attempt_status(payment));
   if (viewer.is_buyer && payment.is_challenged())
@@ -300,7 +294,7 @@ void write_refunds(JsonWriter& json, const Order::State& order, const Currency& 
   json.begin_array();
   for (const Order::Payment& payment : order.payments)
     for (const Refund& refund : payment.refunds)
-      if (is_real(order, payment, refund)) write_refund(json, order, refund, currency);
+      if (!is_applied(payment)) write_refund(json, order, refund, currency);
   json.end_array();
 }
 

@@ -50,7 +50,8 @@ class PayLater(OfficeShop):
         for text in mail.text, self.printed(invoice):
             self.assertIn("DE89 3704 0044 0532 0130 00", text)
             self.assertIn(terms["reference"], text.replace(" ", ""))
-        self.assertIn("Germany", self.printed(invoice))
+        for text in "Germany", "60 ×", self.sale(order)["orderNumber"]:
+            self.assertIn(text, self.printed(invoice))
         self.assertEqual([mail.pdf, self.books()], [b"", [600, 42, 642]])
         self.assertGreaterEqual(self.seller.call("GET", f"orders/{order}/tickets.pdf").status, 400)
         [found] = self.seller.does("POST", "seller/orders/search", text=terms["reference"])
@@ -77,6 +78,7 @@ class PayLater(OfficeShop):
                                  self.only_mail(self.ann, "Your reservation").text))
         guest = self.person({"Authorization": f"Bearer {token}"})
         self.assertEqual(len(guest.pay({"id": order, "status": "created"})), 2)
+        self.documents(order, 1)
         self.assertEqual([self.takings(), self.books()[0]], [{}, 20])
 
     def test_instalments_add_up_and_too_much_is_owed_until_it_is_paid_back(self):
@@ -88,6 +90,24 @@ class PayLater(OfficeShop):
         self.assertEqual(self.takings(), {"transfer": 25})
         self.assertEqual(self.seller.does("POST", f"orders/{order}/paybacks")["owed"], 0)
         self.assertEqual(self.takings(), {"transfer": 21.40})
+
+    def test_a_deposit_in_cash_and_the_rest_by_transfer_pay_the_order_without_a_refund(self):
+        order = self.reserve(email=self.ann.email)
+        self.only_mail(self.ann, "Your reservation")
+        self.assertEqual(self.receive(order, "cash", amount=5)["payLater"]["due"], 16.40)
+        self.assertEqual(self.seller.does("GET", "box-office/owed"), [])
+        eventually("a mail with the rest", lambda: any(
+            re.search(r"16\.40.* is still due", mail.text) for mail in self.mails(self.ann, "")))
+        self.assertEqual(picked(self.receive(order), "orderStatus", "owed"), ["complete", 0])
+        lines = self.seller.does("GET", f"box-office/report?{PERIOD}")["test"]
+        self.assertEqual({each["payment"]: picked(each, "net", "refunds") for each in lines},
+                         {"cash": [5, 0], "transfer": [16.40, 0]})
+
+    def test_an_invoice_needs_a_name_and_an_address(self):
+        for field in "name", "address":
+            refused = self.seller.call("POST", "box-office/sales", payment="later", invoice=True,
+                                       **places(self.show), **SCHOOL | {field: " "})
+            self.assert_refused(refused, "invalid_order", field)
 
     def test_two_clerks_and_a_repeated_request_record_one_payment(self):
         order = self.reserve()

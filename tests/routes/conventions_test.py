@@ -66,7 +66,8 @@ UNVERSIONED = {
         "searchAllOrders",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts moveBuyer setOrderContact "
-        "eraseOrderContact relistTickets claimOrder correctAddress",
+        "eraseOrderContact relistTickets claimOrder correctAddress recordReceipt recordPayback "
+        "moveDeadline setAnswers",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
     "It is an action on a subscription or a mail, which show no version.":
         "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "

@@ -13,6 +13,7 @@
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/seller_rows.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "base/text.hpp"
@@ -203,6 +204,9 @@ CounterMovement movement_of(const OrderId&, const Order::State& order, std::size
     movement.at = payment.at;
     movement.tickets = 0;
     movement.amount = payment.books.value().unapplied.value();
+  } else {  // instalments have movements of their own
+    for (const Order::Payment& each : order.payments)
+      if (is_applied(each)) movement.amount.minor -= each.books.value().unapplied.value().minor;
   }
   if (index == 0) return movement;
   const Refund& refund = payment.refunds.at(index - 1);

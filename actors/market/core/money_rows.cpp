@@ -34,7 +34,8 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
       if (dispute.is_undecided())
         add(MoneyList::disputes, dispute.answer_by.value_or(dispute.changed_at));
     if (balances[LedgerAccount::held] != 0 && books.hold) add(MoneyList::held, payment.at);
-    if (balances[LedgerAccount::counter_owed] != 0) add(MoneyList::at_counter, payment.at);
+    if (balances[LedgerAccount::counter_owed] != 0 && order.has_ended())
+      add(MoneyList::at_counter, payment.at);
     for (const Refund& refund : payment.refunds)
       if (refund.awaits_funds) add(MoneyList::unfunded, refund.at);
     const bool may_be_at_risk = books.resale || !payment.disputes.empty();

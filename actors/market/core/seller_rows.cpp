@@ -1,6 +1,7 @@
 #include "actors/market/core/seller_rows.hpp"
 
 #include "actors/market/domain/sales/billing.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "base/text.hpp"
 
 namespace usher {
@@ -28,7 +29,7 @@ void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<V
     const Order::Payment& payment = order.payments[i];
     if (payment.status != Order::PaymentStatus::unapplied) continue;
     add(View::counter_movements, payment.at, first_unapplied_movement + 2 * i);
-    if (!payment.refunds.empty())
+    if (!payment.refunds.empty() && !is_applied(payment))
       add(View::counter_movements, payment.refunds.front().at,
           first_unapplied_movement + 2 * i + 1);
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/shows/local_time.hpp"
 
 namespace usher {
@@ -43,6 +44,12 @@ std::string payment_text(const Document& document, const Language& language) {
   return language.date(document.paid_at, document.time_zone) + ", " + way;
 }
 
+// Rounding may give such lines different amounts of tax.
+bool reads_as(const DocumentLine& a, const DocumentLine& b) {
+  return a.text == b.text && a.gross == b.gross && a.extra == b.extra &&
+         a.parts.fee == b.parts.fee && a.parts.discount == b.parts.discount;
+}
+
 void add_how_to_pay(const Document& document, const PaymentDue& due, PrintedDocument& page) {
   const Language& language = page.language;
   page.facts.emplace_back(language.say("Pay by"), language.date(due.pay_by, document.time_zone));
@@ -80,7 +87,8 @@ PrintedDocument printed(const Document& document, const Currency& currency,
   if (!document.corrects.empty())
     page.facts.emplace_back(document.is_replacement ? say("Replaces") : say("Corrects"),
                             say("Invoice {text}", document.corrects));
-  page.facts.emplace_back(say("Order"), document.order.hex());
+  page.facts.emplace_back(
+      say("Order"), document.due ? OrderNumber::of(document.order).text() : document.order.hex());
   page.facts.emplace_back(say("Admission to"), document.supply);
   if (document.is_invoice() && document.due) add_how_to_pay(document, *document.due, page);
   if (document.is_invoice() && !document.due)
@@ -95,15 +103,20 @@ PrintedDocument printed(const Document& document, const Currency& currency,
       document.lines, [](const DocumentLine& line) { return line.extra.has_value(); });
   page.header = {has_extras ? say("Item") : say("Ticket"), say("Net"),
                  has_one_rate ? rate_text(rates.front().rate) : say("Tax"), say("Total")};
-  for (const DocumentLine& line : document.lines) {
-    std::string text = "1 × " + line_text(line.text, language);
+  for (auto next = document.lines.begin(); next != document.lines.end();) {
+    const DocumentLine& line = *next++;
+    std::int64_t count = 1;  // an invoice to be paid has one row for equal lines
+    std::int64_t tax = line.parts.tax.minor;
+    for (; document.due && next != document.lines.end() && reads_as(*next, line); ++next, ++count)
+      tax += next->parts.tax.minor;
+    std::string text = std::to_string(count) + " × " + line_text(line.text, language);
     if (!has_one_rate) text += '\n' + rate_text(document.tax_rate_of(line));
     if (line.parts.discount != Money{})
-      text += '\n' + say("After a discount of {text}", amount(line.parts.discount.minor));
+      text += '\n' + say("After a discount of {text}", amount(count * line.parts.discount.minor));
     if (line.parts.fee != Money{})
-      text += '\n' + say("Includes a booking fee of {text}", amount(line.parts.fee.minor));
-    page.rows.push_back({std::move(text), amount(line.gross.minor - line.parts.tax.minor),
-                         amount(line.parts.tax.minor), amount(line.gross.minor)});
+      text += '\n' + say("Includes a booking fee of {text}", amount(count * line.parts.fee.minor));
+    const std::int64_t gross = count * line.gross.minor;
+    page.rows.push_back({std::move(text), amount(gross - tax), amount(tax), amount(gross)});
   }
   if (rates.size() > 1)
     for (const RateSum& sum : rates)

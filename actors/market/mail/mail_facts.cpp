@@ -80,7 +80,7 @@ void add_extras_and_terms(const Order::State& order, OrderNow& now) {
   const PayLater* terms = order.pay_later();
   if (!terms) return;
   now.pay_by = order.deadline;
-  now.due = amount_due(order, Tender::transfer);
+  now.due = amount_due(order);
   now.bank = terms->bank;
   now.has_invoice = terms->wants_invoice && order.show->tax_rate;
 }

@@ -237,6 +237,9 @@ class OrderLetter : Letter {
             line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
                  "for you, total {amount}.") +
                 extra_lines() + number_line() +
+                (details_.order.due < request_.amount
+                     ? line("A part has arrived, and {text} is still due.", details_.due)
+                     : "") +
                 line("Please pay by {text}, or the reservation ends. You get your tickets when "
                      "your payment has arrived.",
                      language_.time_with_zone(details_.order.pay_by, zone)) +

@@ -119,10 +119,7 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
           earlier->status == Order::PaymentStatus::refunded &&
           other_refunds_of(after, payment) <= other_refunds_of(before, *earlier))
         continue;
-      // An instalment that has become a part of the sale did not go back.
-      if (payment.status == Order::PaymentStatus::unapplied &&
-          after.find_payment(PaymentId{refund.id.bytes()}))
-        continue;
+      if (is_applied(payment)) continue;
       MailRequest request{MailKind::refund, after.buyer, id.hex(), after.ticket.title,
                           refund.amount};
       if (payment.counter() && after.pay_later()) request.is_counter_money = true;
@@ -181,7 +178,8 @@ MailRequest cancellation_notice(const Order::State& order) {
   return notice;
 }
 
-// A guest's address is set after the order is placed, and may be corrected.
+// A guest's address is set after the order is placed, and may be corrected. The mail is sent again
+// when the deadline or the amount changes.
 void tell_of_reservation(MailBatch& mail, const OrderId& id, const Order::State* before,
                          const std::vector<Order::Event>& events, const Order::State& order) {
   const auto add = [&](MailKind kind) {
@@ -189,8 +187,10 @@ void tell_of_reservation(MailBatch& mail, const OrderId& id, const Order::State*
   };
   const bool is_reachable = !order_of_guest(order.buyer) || !guests_address(order).empty();
   if (!is_reachable || order.is_free()) return;
-  if (!order.has_ended() && (!before || guests_address(*before) != guests_address(order)))
-    add(MailKind::reservation);
+  const bool is_news = !before || guests_address(*before) != guests_address(order) ||
+                       before->deadline != order.deadline ||
+                       amount_due(*before) != amount_due(order);
+  if (!order.has_ended() && is_news) add(MailKind::reservation);
   for (const Order::Event& event : events) {
     if (std::holds_alternative<Order::BuyerReminded>(event)) add(MailKind::payment_reminder);
     if (const auto* ended = std::get_if<Order::Cancelled>(&event);

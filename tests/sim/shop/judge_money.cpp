@@ -43,6 +43,7 @@ Expected expected_of(Shop& shop) {
   }
   for (const auto& [id, sale] : shop.books.sales) {
     for (const auto& [payment, amount] : sale.receipts) {
+      if (sale.is_paid) break;  // they are a part of the sale
       expected.shop.add(counter_sales, amount);
       expected.shop.add(counter_refunds, -amount);
     }

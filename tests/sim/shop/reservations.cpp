@@ -9,7 +9,8 @@ namespace usher::sim::shop {
 namespace {
 
 Story receive(Shop& shop, Sale& sale, Cents amount) {
-  const Receipt receipt{shop.new_id<PaymentId>(sale.id.slot()), Tender::transfer, {amount}};
+  const Tender tender = amount % 2 == 0 ? Tender::transfer : Tender::cash;
+  const Receipt receipt{shop.new_id<PaymentId>(sale.id.slot()), tender, {amount}};
   for (;;) {  // a card payment that has failed may still be winding down
     const auto order =
         co_await attempt(shop.client.call(sale.payee, record_receipt, sale.id, receipt));

@@ -11,7 +11,8 @@ namespace {
 
 constexpr DurationMs notice_ms_max = 3 * 86'400'000;  // between the reminder and the deadline
 
-void pay_back(OrderChange& change, const RefundId& id, const UserId& member) {
+// Settles what the payment owes. Without a member, no money leaves the counter.
+void settle(OrderChange& change, const RefundId& id, const std::optional<UserId>& member) {
   change.record<Order::RefundChanged>(
       Refund{.id = id,
              .status = Refund::Status::succeeded,
@@ -22,18 +23,15 @@ void pay_back(OrderChange& change, const RefundId& id, const UserId& member) {
   INVARIANT(unsent_debt(change.order(), change.payment()) == Money{});
 }
 
-// Earlier instalments count only if they came the same way, so that each way's sums stay right.
-bool is_instalment(const Order::State& order, const Order::Payment& payment, Tender tender) {
-  return payment.status == Order::PaymentStatus::unapplied && payment.counter()->tender == tender &&
+bool is_instalment(const Order::State& order, const Order::Payment& payment) {
+  return payment.status == Order::PaymentStatus::unapplied &&
          unsent_debt(order, payment) != Money{};
 }
 
-// The instalments are recorded as paid back and received again, as a part of the sale.
 void pay_with(OrderChange& change, const Order::RecordReceipt& money, const Books& books) {
   for (const Order::Payment& earlier : std::vector{change.order().payments}) {
     change.turn_to(earlier.id);
-    if (is_instalment(change.order(), earlier, money.receipt.tender))
-      pay_back(change, RefundId{money.payment.bytes()}, money.receipt.member);
+    if (is_instalment(change.order(), earlier)) settle(change, RefundId{money.payment.bytes()}, {});
   }
   const Order::StartPayment start{money.payment, change.order().buyer, {}, {money.mode}, books};
   for (Order::Event& event : paid_without_gateway(change.order().buyer, start, change.now()))
@@ -43,10 +41,15 @@ void pay_with(OrderChange& change, const Order::RecordReceipt& money, const Book
 }  // namespace
 }  // namespace pay_later_rules
 
-Money amount_due(const Order::State& order, Tender tender) {
+bool is_applied(const Order::Payment& payment) {
+  return payment.status == Order::PaymentStatus::unapplied && !payment.refunds.empty() &&
+         !payment.refunds.front().member;
+}
+
+Money amount_due(const Order::State& order) {
   Money due = order.total();
   for (const Order::Payment& earlier : order.payments)
-    if (pay_later_rules::is_instalment(order, earlier, tender))
+    if (pay_later_rules::is_instalment(order, earlier))
       due.minor -= unsent_debt(order, earlier).minor;
   return due;
 }
@@ -67,7 +70,7 @@ Order::Decision decide_later(const Order::State& order, const Order::RecordRecei
                                            : Rejection::order_cancelled);
 
   Books books{.payee = order.show.value().seller, .counter = money.receipt};
-  const Money due = amount_due(order, money.receipt.tender);
+  const Money due = amount_due(order);
   const Money amount = money.amount == Money{} ? due : money.amount;
   INVARIANT(amount > Money{});
   books.unapplied = amount;
@@ -92,7 +95,7 @@ Order::Decision decide_later(const Order::State& order, const Order::RecordPayba
   for (const Order::Payment& payment : order.payments) {
     change.turn_to(payment.id);
     if (payment.counter() && unsent_debt(order, payment) != Money{})
-      pay_later_rules::pay_back(change, paid.refund, paid.member);
+      pay_later_rules::settle(change, paid.refund, paid.member);
   }
   return change.finish();
 }

@@ -185,6 +185,7 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
   Balances position;
   if (!payment.has_charge()) return position;
   if (const auto amount = position_rules::unapplied_amount(payment)) {
+    if (is_applied(payment)) return position;
     position.add(counter_sales, amount->minor);
     position.add(counter_refunds, -accepted_refunds(payment).minor);
     position.add(counter_owed, -unsent_debt(order, payment).minor);

@@ -41,8 +41,11 @@ namespace usher {
 [[nodiscard]] bool is_passed_on(const Order::State& order, const TicketId& ticket);
 // What is owed, and in no refund that is under way.
 [[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
-// What an order that is paid later still needs, after the instalments that came in this way.
-[[nodiscard]] Money amount_due(const Order::State& order, Tender tender);
+// What an order that is paid later still needs, after its instalments.
+[[nodiscard]] Money amount_due(const Order::State& order);
+// Whether the payment is an instalment that has become a part of the sale. Its refund record only
+// closes it.
+[[nodiscard]] bool is_applied(const Order::Payment& payment);
 // What is neither returned nor in a refund that is under way.
 [[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
 // The refunds that are pending or have succeeded, whoever made them.

@@ -155,6 +155,9 @@ Answered<RecordLines> lines_in(const Journal& journal, const Record& record, Led
   LedgerLine line{*entry, opens ? EntryCause::opening : *cause, key_of<Order>(record.stream),
                   std::visit([](const auto& each) { return each.buyer; }, *event),
                   ledger_lines::reference_in(*event)};
+  // An instalment has become a part of the sale.
+  if (Balances{entry->postings}[LedgerAccount::counter_sales] < 0)
+    line.cause = EntryCause::clearing;
   if (!ledger_lines::name_payee(journal, record.shard, line.entry))
     return failed_with(Failure::unavailable);
   auto settlement = is_for_venue ? ledger_lines::line_of_settlement(*event, line) : std::nullopt;

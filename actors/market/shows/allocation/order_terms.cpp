@@ -29,7 +29,7 @@ Answered<void> check_paying_later(const Inventory& inventory, const Allocator::H
     return rejected_as(Rejection::not_payable_later, phrase("This show must be paid at once"));
   if (!hold.is_confirmed)
     return rejected_as(Rejection::account_required,
-                       phrase("Sign in and confirm your e-mail address to pay later"));
+                       phrase("To pay later, you need an account with a confirmed e-mail address"));
   if (inventory.deferred_places() + hold.tickets() <= terms->places_max) return {};
   return rejected_as(Rejection::not_payable_later,
                      phrase("Too many tickets of this show are reserved already. Please pay now"));
