@@ -130,8 +130,10 @@ std::vector<std::pair<std::string, std::string>> page_headers(bool card_form) {
   if (card_form)
     policy +=
         "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
-        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com; "
-        "connect-src 'self' https://api.stripe.com; ";
+        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com "
+        "https://link.com https://*.link.com; "
+        "connect-src 'self' https://api.stripe.com https://link.com https://*.link.com; "
+        "img-src 'self' https://*.link.com; ";
   policy += "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
   return {{"Content-Security-Policy", std::move(policy)}, {"Referrer-Policy", "same-origin"}};
 }

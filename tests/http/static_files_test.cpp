@@ -152,6 +152,8 @@ TEST_CASE("scripts come from here alone; with Stripe's card form, from Stripe as
   const auto paying = policy(options);
   CHECK(paying.find("script-src 'self' https://js.stripe.com") != std::string::npos);
   CHECK(paying.find("frame-src https://js.stripe.com") != std::string::npos);
+  CHECK(paying.find("hooks.stripe.com https://link.com https://*.link.com;") != std::string::npos);
+  CHECK(paying.find("api.stripe.com https://link.com https://*.link.com;") != std::string::npos);
   for (const auto& each : {plain, paying}) CHECK(each.find("unsafe") == std::string::npos);
 }
 

@@ -29,6 +29,22 @@ class TicketTypes(OfficeShop):
                              [answer, answer == "201"])
             self.assertEqual(self.sell(show)["total"], 20)
 
+    def test_times_of_the_sale_move_with_the_show_unless_they_have_passed_or_are_named(self):
+        early = floor()[0] | {"saleClosesAt": "2037-05-01T12:00"}
+        show = self.seller.publish(saleOpensAt="2020-01-01T10:00", saleClosesAt="2037-06-14T18:00",
+                                   categories=[early])
+
+        def times_after(**edit):
+            moved = self.seller.does("PUT", f"shows/{show}", **edit)
+            return [moved["saleOpensAt"], moved["saleClosesAt"],
+                    moved["categories"][0]["saleClosesAt"]]
+
+        self.assertEqual(times_after(startsAt="2037-09-14T19:30"),
+                         ["2020-01-01T10:00", "2037-09-14T18:00", "2037-08-01T12:00"])
+        self.assertEqual(times_after(startsAt="2037-09-15T19:30", saleClosesAt="2037-09-01T00:00",
+                                     categories=[early]),
+                         ["2020-01-01T10:00", "2037-09-01T00:00", "2037-05-01T12:00"])
+
     def test_a_pass_admits_once_on_each_day_and_counts_as_one_visitor(self):
         show = self.show(-50, 24, entry="daily")
         [ticket] = self.ann.book(show)

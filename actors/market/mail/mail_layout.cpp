@@ -39,6 +39,14 @@ std::string heading(const MailDetails& details, const Brand& brand) {
   return "<p>" + html + "<b>" + html_text(brand.identity.details.name) + "</b></p>\n";
 }
 
+std::string label_of(std::string_view path, const Language& language) {
+  if (path.starts_with("/orders/")) return language.say("See your order");
+  if (path == "/wallet" || path == "/my-tickets") return language.say("See your tickets");
+  if (path.starts_with("/shows/")) return language.say("See the show");
+  if (path.starts_with("/sales")) return language.say("See your sales");
+  return language.say("Open the link");
+}
+
 }  // namespace
 }  // namespace mail_layout
 
@@ -73,7 +81,8 @@ std::string html_mail(const MailText& text, const MailDetails& details, const Br
     if (line.empty())
       html += "</p>\n<p>";
     else if (line.starts_with(details.public_url + '/') && line.find(' ') == std::string::npos)
-      html += anchor(line, details.language.say("Open the link"), button);
+      html +=
+          anchor(line, label_of(line.substr(details.public_url.size()), details.language), button);
     else
       html += html_text(line) + "<br>\n";
   }

@@ -36,7 +36,8 @@ void add_calendar_line(std::string& out, std::string_view line) {
 
 }  // namespace
 
-std::string calendar_of(const ShowId& id, const Show::State& show, std::string_view url) {
+std::string calendar_of(const ShowId& id, const Show::State& show, std::string_view url,
+                        std::string_view description) {
   std::string out =
       "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Usher//Shows//EN\r\nBEGIN:VEVENT\r\n";
   const auto add = [&out](std::string name, std::string_view value) {
@@ -50,9 +51,6 @@ std::string calendar_of(const ShowId& id, const Show::State& show, std::string_v
   add("DTEND", calendar_time(occasion.end()));
   add("SUMMARY", calendar_text(show.details.title));
   add("LOCATION", calendar_text(occasion.place()));
-  std::string description = show.details.description;
-  if (occasion.doors_at)
-    description.insert(0, "Doors: " + readable_time(*occasion.doors_at, occasion.time_zone) + '\n');
   add("DESCRIPTION", calendar_text(description));
   add("URL", url);
   add("STATUS", show.stage == Show::Stage::cancelled ? "CANCELLED" : "CONFIRMED");

@@ -8,8 +8,8 @@
 
 namespace usher {
 
-// `url` is the show's page, or empty.
+// `url` is the show's page, or empty. `description` is plain text.
 [[nodiscard]] std::string calendar_of(const ShowId& id, const Show::State& show,
-                                      std::string_view url);
+                                      std::string_view url, std::string_view description);
 
 }  // namespace usher

@@ -19,11 +19,12 @@ enum class FormOf { show, date, copy, production };
 
 class ShowFormReader : FormReader {
  public:
-  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind)
-      : FormReader(body, code::invalid_show), limits_(limits), kind_(kind) {}
+  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind, TimeMs now)
+      : FormReader(body, code::invalid_show), limits_(limits), kind_(kind), now_(now) {}
 
   Validated<ShowForm> read(ShowForm form) && {
     Show::Details& show = form.details;
+    const TimeMs old_start = show.starts_at;
     read_line({"title", phrase("Title")}, limits_.title_length_max, show.title);
     read_line({"venue", phrase("Venue")}, ShowForm::name_length_max, show.venue);
     read_line({"organizer", phrase("Organizer")}, ShowForm::name_length_max, show.organizer, false);
@@ -39,12 +40,25 @@ class ShowFormReader : FormReader {
     read_questions(*this, show);
     read_payment_rules(*this, limits_, show);
     zone_ = show.time_zone;
+    if (kind_ != FormOf::production) move_windows(form.categories, show.starts_at - old_start);
     if (body_.contains("categories") || body_.contains("extras")) read_offer(form.categories);
     form.renames = std::move(renames_);
     return finish(std::move(form));
   }
 
  private:
+  // Whether a time of the sale moves with the start. The dates of a production open together.
+  [[nodiscard]] bool follows(const std::optional<TimeMs>& time) const {
+    return kind_ == FormOf::copy || (kind_ == FormOf::show && time > now_);
+  }
+
+  void move_windows(std::vector<Show::Category>& categories, DurationMs by_ms) const {
+    for (Show::Category& category : categories)
+      if (category.window)
+        for (auto* time : {&category.window->opens_at, &category.window->closes_at})
+          if (*time && follows(*time)) **time += by_ms;
+  }
+
   void read_offer(std::vector<Show::Category>& offer) {
     const auto extras = read_extras(*this, zone_, limits_, offer, renames_);
     std::erase_if(offer, [](const Show::Category& each) { return each.extra.has_value(); });
@@ -169,10 +183,11 @@ class ShowFormReader : FormReader {
     if (!keeps_default_end) show.ends_at = moving({"endsAt", phrase("The end")}, old.ends_at);
     const Field opens{"saleOpensAt", phrase("The start of the sale")};
     const Field closes{"saleClosesAt", phrase("The end of the sale")};
-    show.sale_opens_at = kind_ == FormOf::copy ? moving(opens, show.sale_opens_at)
-                                               : time(opens, show.sale_opens_at, false);
-    show.sale_closes_at = kind_ == FormOf::show ? time(closes, show.sale_closes_at, false)
-                                                : moving(closes, show.sale_closes_at);
+    show.sale_opens_at = follows(show.sale_opens_at) ? moving(opens, show.sale_opens_at)
+                                                     : time(opens, show.sale_opens_at, false);
+    show.sale_closes_at = kind_ == FormOf::date || follows(show.sale_closes_at)
+                              ? moving(closes, show.sale_closes_at)
+                              : time(closes, show.sale_closes_at, false);
   }
 
   void read_sale_rules(Show::Details& show) {
@@ -256,13 +271,14 @@ class ShowFormReader : FormReader {
 
   const ValidationLimits& limits_;
   const FormOf kind_;
+  const TimeMs now_;
   std::vector<Show::Rename> renames_;
   std::string zone_;
 };
 
 Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,
-                              const ValidationLimits& limits, FormOf kind) {
-  return ShowFormReader{body, limits, kind}.read(
+                              const ValidationLimits& limits, FormOf kind, TimeMs now = 0) {
+  return ShowFormReader{body, limits, kind, now}.read(
       current ? ShowForm{current->details, current->categories} : ShowForm{});
 }
 
@@ -293,9 +309,9 @@ Show::Edit ShowForm::edit_by(const UserId& seller) const {
 }
 
 Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
-                                   const ValidationLimits& limits) {
+                                   const ValidationLimits& limits, TimeMs now) {
   const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
-  return read_form(body, current, limits, kind);
+  return read_form(body, current, limits, kind, now);
 }
 
 Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,

@@ -30,8 +30,9 @@ struct ShowForm {
 [[nodiscard]] PriceGrid price_grid(const ValidationLimits& limits);
 
 // In an edit, absent fields keep their values from `current`, and times keep their local reading.
+// Times of the sale that are after `now` move with the start.
 [[nodiscard]] Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
-                                                 const ValidationLimits& limits);
+                                                 const ValidationLimits& limits, TimeMs now = 0);
 // As an edit of `source` that needs a new start. The sale's times move with it.
 [[nodiscard]] Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
                                                  const ValidationLimits& limits);

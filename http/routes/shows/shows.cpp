@@ -8,11 +8,14 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"
+#include "http/views/shows/description_html.hpp"
 
 namespace usher::http {
 namespace {
@@ -82,7 +85,8 @@ Reply put_show(Context& context, const Request& request, const JsonValue& body) 
   for (int tries = 1;; ++tries) {
     const auto show = co_await own_show(context, request, Action::manage_show);
     const Show::State& state = *show.state;
-    const auto form = co_await read_show_form(body, &state, context.options.validation);
+    const auto form =
+        co_await read_show_form(body, &state, context.options.validation, context.market.now());
     co_await required_version(request, state);
     co_await refuse_organizer(context, show, form.details.organizer);
     co_await refuse_tax_without_invoices(context, state.seller, form.details);
@@ -135,9 +139,17 @@ Reply delete_show(Context& context, const Request& request, const ShowId& id) {
 
 Reply get_show_calendar(Context& context, const Request& request, const FoundShow& show) {
   Response response;
-  response.body = calendar_of(show.id, *show.state, show_page_url(context, request, show.id));
+  const Show::Details& details = show.state->details;
+  const Language language = language_of(request);
+  std::string text = description_text(details.description);
+  if (details.doors_at) {
+    const std::string time = language.time_with_zone(*details.doors_at, details.time_zone);
+    text.insert(0, language.say("Doors: {text}", {{"text", time}}) + '\n');
+  }
+  response.body = calendar_of(show.id, *show.state, show_page_url(context, request, show.id), text);
+  response.header("Vary", "Accept-Language");
   response.header("Content-Type", "text/calendar; charset=utf-8");
-  response.header("Content-Disposition", "attachment; filename=\"show.ics\"");
+  response.header("Content-Disposition", attachment_named(file_name_of(details) + ".ics"));
   co_return response;
 }
 

@@ -18,10 +18,12 @@ using Tree = std::unique_ptr<cmark_node, decltype(&cmark_node_free)>;
 
 // The length of the web address that the text begins with, without the sentence's punctuation.
 std::size_t address_length(std::string_view text) {
-  if (!text.starts_with("https://") && !text.starts_with("http://")) return 0;
+  if (!text.starts_with("https://") && !text.starts_with("http://") && !text.starts_with("www."))
+    return 0;
   const std::string_view word = text.substr(0, text.find_first_of(" \t\r\n<>[]"));
   const bool has_brackets = word.find('(') != std::string_view::npos;
-  return word.find_last_not_of(has_brackets ? ".,;:!?*" : ".,;:!?*)") + 1;
+  const std::size_t length = word.find_last_not_of(has_brackets ? ".,;:!?*" : ".,;:!?*)") + 1;
+  return length > std::string_view{"www."}.size() ? length : 0;
 }
 
 // Most sellers do not know Markdown. It would renumber lines such as "22. Januar", take the star of
@@ -35,7 +37,9 @@ std::string as_meant(std::string_view text) {
     const bool ends_number = is_line_start && is_digit(last) && (c == '.' || c == ')');
     is_line_start = c == '\n' || (is_line_start && (c == ' ' || c == '>' || is_digit(c)));
     if (const auto length = last == ' ' || last == '\n' ? address_length(text.substr(i)) : 0) {
-      source.append("<").append(text.substr(i, length)).append(">");
+      const std::string address{text.substr(i, length)};
+      source += address.starts_with("www.") ? '[' + address + "](<https://" + address + ">)"
+                                            : '<' + address + '>';
       i += length - 1;
       continue;
     }
@@ -126,15 +130,51 @@ std::string html_of(const Tree& tree) {
   return html;
 }
 
+Tree tree_of(std::string_view markdown) {
+  const std::string source = as_meant(markdown);
+  return {cmark_parse_document(source.data(), source.size(), CMARK_OPT_VALIDATE_UTF8),
+          cmark_node_free};
+}
+
+// A link's address follows its text, unless it ends with that text.
+void append_plain(std::string& text, cmark_node* node, bool is_entered) {
+  const cmark_node_type type = cmark_node_get_type(node);
+  if (const char* literal = cmark_node_get_literal(node)) text += literal;
+  if (type == CMARK_NODE_SOFTBREAK || type == CMARK_NODE_LINEBREAK) text += '\n';
+  if (type == CMARK_NODE_ITEM && is_entered) text += "- ";
+  if (is_entered) return;
+  if (type == CMARK_NODE_LINK) {
+    const std::string_view url = cmark_node_get_url(node);
+    const char* label = cmark_node_get_literal(cmark_node_first_child(node));
+    if (label == nullptr || !url.ends_with(label)) text.append(" (").append(url).append(")");
+  }
+  const bool is_in_item = cmark_node_get_type(cmark_node_parent(node)) == CMARK_NODE_ITEM;
+  if (type == CMARK_NODE_PARAGRAPH || type == CMARK_NODE_HEADING)
+    text += is_in_item ? "\n" : "\n\n";
+  if (type == CMARK_NODE_LIST && !is_in_item) text += '\n';
+}
+
 }  // namespace
 }  // namespace markdown_tree
+
+std::string description_text(std::string_view markdown) {
+  using namespace markdown_tree;
+  const Tree tree = tree_of(markdown);
+  if (!make_safe(tree)) return std::string{markdown};
+  const std::unique_ptr<cmark_iter, decltype(&cmark_iter_free)> walk{cmark_iter_new(tree.get()),
+                                                                     cmark_iter_free};
+  std::string text;
+  while (cmark_iter_next(walk.get()) != CMARK_EVENT_DONE)
+    append_plain(text, cmark_iter_get_node(walk.get()),
+                 cmark_iter_get_event_type(walk.get()) == CMARK_EVENT_ENTER);
+  text.resize(text.find_last_not_of('\n') + 1);
+  return text;
+}
 
 std::string description_html(std::string_view markdown) {
   using namespace markdown_tree;
   if (markdown.empty()) return {};
-  const std::string source = as_meant(markdown);
-  const Tree tree{cmark_parse_document(source.data(), source.size(), CMARK_OPT_VALIDATE_UTF8),
-                  cmark_node_free};
+  const Tree tree = tree_of(markdown);
   if (make_safe(tree))
     if (std::string html = html_of(tree); html.size() <= description_html_bytes_max) return html;
   return html_of(Tree{plain_paragraph(markdown), cmark_node_free});

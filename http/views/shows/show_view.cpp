@@ -280,7 +280,7 @@ std::string show_schema_json(const ShowView& view, const std::string& origin) {
   const Show::Details& details = view.show.details;
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("@context", "https://schema.org").field("@type", "Event");
-    json.field("name", details.title).field("description", details.description);
+    json.field("name", details.title).field("description", description_text(details.description));
     if (!origin.empty()) json.field("url", origin + "/shows/" + view.id.hex());
     if (!origin.empty() && details.picture)
       json.field("image", origin + picture_path(view.id, *details.picture));
