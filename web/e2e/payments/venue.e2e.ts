@@ -221,7 +221,8 @@ test('a festival sells a named three-day pass with a T-shirt and a donation', as
   await fan.page.getByLabel('Card number').fill(card_numbers.visa);
   await press(fan.page, 'Pay €247.80');
   await sees(fan.page, 'Admits one person, once a day.');
-  await sees(fan.page, 'Ticket 2: Name: Åsa Berg');
+  await sees(fan.page, 'Name: Åsa Berg');
+  await fan.page.getByLabel('Ticket codes').getByText('Åsa Berg').waitFor();
   await inspect(fan.page, 'venue-pass');
 
   const [code = ''] = codesIn((await inbox.take(fan.email, /^Your tickets/)).pdf);
@@ -236,6 +237,7 @@ test('a festival sells a named three-day pass with a T-shirt and a donation', as
   await sees(gate.page, '1 × T-shirt');
   await sees(gate.page, 'Zoë Müller');
   await inspect(gate.page, 'venue-door');
+  expect(await gate.page.getByRole('checkbox', { name: /Åsa Berg/ }).isChecked()).toBe(true);
   await press(gate.page, 'Admit 1 more');
   await sees(gate.page, '1 more person is admitted');
   expect(

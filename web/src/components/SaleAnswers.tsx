@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { announce } from '@/lib/announce';
 import { answersBody, keyOf, type Question } from '@/lib/answers';
 import { command, send } from '@/lib/api';
+import { ticketNumber } from '@/lib/format';
 import { newKey } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { answerText } from '@/lib/office';
@@ -42,12 +43,10 @@ export function SaleAnswers({ sale, showId, mayChange }: Props): ReactNode {
       <h2>{t`Names and answers`}</h2>
       <ul>
         {items.map(
-          ({ ticketId }, position) =>
+          ({ ticketId, status }) =>
+            (status === 'valid' || status === 'unpaid') &&
             lineOf(ticketId) && (
-              <li
-                key={ticketId}
-                dir="auto"
-              >{t`Ticket ${{ number: position + 1 }}: ${{ label: lineOf(ticketId) }}`}</li>
+              <li key={ticketId} dir="auto">{`${ticketNumber(ticketId)} · ${lineOf(ticketId)}`}</li>
             ),
         )}
         {lineOf(undefined) && <li dir="auto">{lineOf(undefined)}</li>}

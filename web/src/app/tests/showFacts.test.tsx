@@ -83,7 +83,7 @@ test('the order history names a change of the show and of the deadline', async (
   server.settle(order, 'created', 'deadline_moved');
   openPage(`/orders/${order.id}`, server);
   await screen.findByText('Show changed');
-  screen.getByText('Less time to pay');
+  screen.getByText('Payment deadline changed');
 });
 
 test.each([

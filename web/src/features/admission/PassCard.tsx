@@ -33,7 +33,7 @@ const passStates = () => ({
   resold: t`Sold to another buyer`,
 });
 
-export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode {
+export function PassCard({ pass, all, name }: { pass: Pass; all: Pass[]; name?: string }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const [action, setAction] = useState<Action | null>(null);
@@ -69,6 +69,7 @@ export function PassCard({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
           {pass.title}
         </p>
         {(seat || pass.category) && <p dir="auto">{seat || pass.category}</p>}
+        {name && pass.code && <p dir="auto">{name}</p>}
       </div>
       {pass.code && <QrCode text={pass.code} label={t`QR code for ${{ title: pass.title }}`} />}
       <div className={css.stack}>

@@ -10,7 +10,7 @@ import { sendForAll } from '@/lib/api';
 import { serverNow } from '@/lib/clock';
 import { areListsIncomplete } from '@/lib/incomplete';
 import { keys } from '@/lib/keys';
-import type { Pass } from '@/lib/schema';
+import type { Pass, Sale } from '@/lib/schema';
 import { useCurrentUser } from '@/lib/session';
 import css from './admission.module.css';
 import { PassCard } from './PassCard';
@@ -45,13 +45,13 @@ function nextShowFirst(passes: Pass[]): Pass[] {
   return [...passes].sort((a, b) => groupOf(a) - groupOf(b) || distanceOf(a) - distanceOf(b) || (a.showId ? a.id.localeCompare(b.id) : 0));
 }
 
-function PassList({ passes }: { passes: Pass[] }): ReactNode {
+function PassList({ passes, answers }: { passes: Pass[]; answers?: Sale['answers'] }): ReactNode {
   const { shown, more } = useMore(nextShowFirst(passes));
   return (
     <>
       <ul className={css.passes}>
         {shown.map((pass) => (
-          <PassCard key={pass.id + pass.orderId} pass={pass} all={passes} />
+          <PassCard key={pass.id + pass.orderId} pass={pass} all={passes} name={answers?.find(({ kind, ticketId }) => kind === 'name' && ticketId === pass.id)?.answer} />
         ))}
       </ul>
       {more}
@@ -60,7 +60,7 @@ function PassList({ passes }: { passes: Pass[] }): ReactNode {
 }
 
 /** `version` is the order's, so that a refund or a resale shows at once. */
-export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; version?: number; onLoaded?: (passes: Pass[]) => void }): ReactNode {
+export function OrderTickets({ orderId, version, answers, onLoaded }: { orderId: string; version?: number; answers?: Sale['answers']; onLoaded?: (passes: Pass[]) => void }): ReactNode {
   const { data, failureReason } = usePasses(orderId, version);
   useEffect(() => {
     if (data) onLoaded?.(data);
@@ -70,7 +70,7 @@ export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; 
   if (passes.length === 0) return <ErrorNotice error={failureReason} />;
   return (
     <section className={css.stack} aria-label={t`Ticket codes`}>
-      <PassList passes={passes} />
+      <PassList passes={passes} answers={answers} />
       {passes.filter((pass) => pass.code).length > 1 && <OwnFile href={`/api/orders/${orderId}/tickets.pdf`} name={`tickets-${orderId}`}>{t`Download all as PDF`}</OwnFile>}
     </section>
   );

@@ -2,6 +2,7 @@
 // a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
 import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
+import { answerText } from '@/lib/office';
 import { categoryAt } from '@/lib/categories';
 import { day_ms, locale, ticketNumber } from '@/lib/format';
 import { languageHeader } from '@/lib/language';
@@ -132,6 +133,12 @@ export class Door {
   notesOf(ticketId: string | undefined): string[] {
     const ticket = this.tickets.get(ticketId ?? '');
     return ticket ? notesOn([ticket], this.orders.get(ticket.orderId)) : [];
+  }
+
+  /** The name and the answers that are given for this ticket alone. */
+  ownAnswersOf(ticket: DoorTicket): string {
+    const answers = ticket.transferred ? [] : (ticket.answers ?? this.orders.get(ticket.orderId)?.answers ?? []);
+    return answers.filter(({ ticketId }) => ticketId === ticket.id).map((each) => (each.kind === 'name' ? each.answer : answerText(each))).join(' · ');
   }
 
   /** The holder's other tickets that can admit now. The offline list only knows those of the same order. */

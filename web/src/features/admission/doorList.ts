@@ -49,7 +49,8 @@ export function notesOn(tickets: DoorTicket[], order: DoorName | undefined): str
     ({ kind, ticketId }) =>
       kind !== 'name' && (!ticketId || tickets.some(({ id }) => id === ticketId)),
   );
-  return [...own.map(answerText), ...extras.map(({ name, quantity }) => `${quantity} × ${name}`)];
+  const list = extras.map(({ name, quantity }) => `${quantity} × ${name}`).join(', ');
+  return [...own.map(answerText), ...(list ? [t`For the whole order: ${list}`] : [])];
 }
 
 // The letters that have no accent to drop.

@@ -53,6 +53,7 @@ export function Checkout({ show: { id: showId, questions, taxRate }, basket: { i
     mutationFn: async () => {
       if (typed && !code.applied) throw refusal('code', t`Apply the code, or clear this field.`);
       try {
+        if (isLater && !contact.name.trim()) throw refusal('name', t`Enter a name, so that you can find the reservation.`);
         return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, extras, payment, ...(typed ? { code: typed } : {}), ...contact, ...(isLater ? terms : {}), ...answersBody(questions, tickets, given) });
       } catch (error) {
         if (details.current && contact_fields.some((name) => fieldErrors(error, name).length > 0)) details.current.open = true;
@@ -86,7 +87,7 @@ export function Checkout({ show: { id: showId, questions, taxRate }, basket: { i
         {isLater && <Field type="date" label={t`Pay by`} hint={t`Empty: in two weeks, or at the start of the show if that is sooner.`} value={terms.payBy} errors={fieldErrors(sell.error, 'payBy')} onChange={({ target }) => setTerms({ ...terms, payBy: target.value })} />}
         {isLater && typeof taxRate === 'number' && <Check checked={terms.invoice} onChange={({ target }) => setTerms({ ...terms, invoice: target.checked })}>{t`Issue the invoice now`}</Check>}
         <details ref={details} className={css.details} open={isLater}>
-          <summary>{t`Buyer’s name and address (optional)`}</summary>
+          <summary>{isLater ? t`Buyer’s name and address` : t`Buyer’s name and address (optional)`}</summary>
           <ContactFields contact={contact} error={sell.error} onChange={setContact} />
         </details>
         {questions && count > 0 && (

@@ -19,7 +19,7 @@ export function Invoices({ sale: { invoices = [], invoicePending } }: { sale: Sa
             {invoices.map(({ number, kind, url, total }) => (
               <li key={number}>
                 <OwnFile href={url} name={number}>{kind === 'invoice' ? t`Invoice ${number} (PDF)` : t`Credit note ${number} (PDF)`}</OwnFile>
-                <span>{money(total, currency)}</span>
+                <data value={total}>{money(total, currency)}</data>
               </li>
             ))}
           </ul>

@@ -39,7 +39,7 @@ const eventNames = () => ({
   recheck_scheduled: t`Payment checked with the bank`,
   ticket_resold: t`Ticket resold`,
   show_cancelled: t`Show cancelled`,
-  deadline_moved: t`Less time to pay`,
+  deadline_moved: t`Payment deadline changed`,
   show_changed: t`Show changed`,
   resale_undone: t`Resale undone`,
   ticket_reinstated: t`Ticket valid again`,

@@ -54,11 +54,18 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   // The cache may be a render ahead, when saving the address has just changed the order's version.
   const pay = useMutation({ mutationKey, mutationFn: (token: string) => payOrder(client.getQueryData<Order>(mutationKey) ?? order, token, versions.terms), onSettled: refresh });
   // Stripe reads the card from its form, which has to stay on the page until then.
-  const readCard = useMutation({ mutationFn: (form: CardForm) => form.tokenize(), onSuccess: (token) => pay.mutate(token) });
+  const readCard = useMutation({ mutationFn: (reading: Promise<string>) => reading, onSuccess: (token) => pay.mutate(token) });
   // The payment brings the invoice, so an address that was typed is saved first, and a refused one stops the payment.
   const billing = useRef<Billing>(null);
   const saveAddress = useMutation({ mutationFn: (form: Billing) => form.saveTyped() });
-  const charge = () => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen));
+  const start = () => {
+    // Wallets open their sheet only within the click, so Stripe is asked before anything is awaited.
+    const reading = cardForm?.tokenize();
+    void reading?.catch(() => undefined); // readCard shows the error
+    const charge = () => (reading ? readCard.mutate(reading) : pay.mutate(chosen));
+    if (billing.current) saveAddress.mutate(billing.current, { onSuccess: charge });
+    else charge();
+  };
   const cancel = useMutation({ mutationFn: () => cancelOrder(order), onSettled: refresh });
 
   const needsProof = useProofHelps(pay.error);
@@ -149,7 +156,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
             wide
             disabled={config.gateway !== 'sandbox' && cardForm === null}
             busy={saveAddress.isPending || readCard.isPending}
-            onClick={() => (billing.current ? saveAddress.mutate(billing.current, { onSuccess: charge }) : charge())}
+            onClick={start}
           >
             {t`Pay ${{ price: amount }}`}
           </Button>

@@ -1,29 +1,6 @@
 // Stripe's forms, loaded from Stripe when the node has a key for it. Card numbers stay in Stripe's frame.
+import type { Stripe, StripeElementLocale } from '@stripe/stripe-js';
 import type { Currency } from '@/lib/format';
-
-interface StripeElement {
-  mount(target: HTMLElement): void;
-  destroy(): void;
-  update(options: { style: object }): void;
-}
-interface StripeElements {
-  create(type: 'card' | 'payment', options?: object): StripeElement;
-  update(options: { appearance: object }): void;
-  submit(): Promise<{ error?: { message?: string } }>;
-}
-
-interface StripeApi {
-  elements(options?: object): StripeElements;
-  createConfirmationToken(options: { elements: StripeElements; params: { return_url: string } }): Promise<{ confirmationToken?: { id: string }; error?: { message?: string } }>;
-  createToken(element: StripeElement): Promise<{ token?: { id: string }; error?: { message?: string } }>;
-  createPaymentMethod(options: { type: 'card'; card: StripeElement; billing_details: { email?: string } }): Promise<{ paymentMethod?: { id: string }; error?: { message?: string } }>;
-  handleNextAction(options: { clientSecret: string }): Promise<{ error?: { message?: string } }>;
-}
-declare global {
-  interface Window {
-    Stripe?: (key: string, options: { locale: string }) => StripeApi;
-  }
-}
 
 let loading: Promise<void> | null = null;
 
@@ -43,10 +20,10 @@ function load(usesIntents: boolean): Promise<void> {
   return loading;
 }
 
-async function connect(key: string, usesIntents: boolean): Promise<StripeApi> {
+async function connect(key: string, usesIntents: boolean): Promise<Stripe> {
   if (!window.Stripe) await load(usesIntents);
   if (!window.Stripe) throw new Error('Stripe.js');
-  return window.Stripe(key, { locale: document.documentElement.lang });
+  return window.Stripe(key, { locale: document.documentElement.lang as StripeElementLocale });
 }
 
 /** Shows the bank's dialog until it closes, or leaves for the bank's page. Only the server decides whether the order is paid. */
@@ -77,7 +54,7 @@ const stripe_decimals: Record<string, number> = { isk: 2, ugx: 2, mga: 0 };
 /** The Payment Element, which offers wallets and banks as well as cards. */
 export async function mountPayment(key: string, target: HTMLElement, total: number, { code, decimals }: Currency, methods: string[]): Promise<CardForm> {
   const stripe = await connect(key, true);
-  const look = (): { appearance: object } => ({ appearance: { theme: getComputedStyle(target).colorScheme === 'dark' ? 'night' : 'stripe' } });
+  const look = () => ({ appearance: { theme: getComputedStyle(target).colorScheme === 'dark' ? 'night' : 'stripe' } }) as const;
   const amount = Math.round(total * 10 ** (stripe_decimals[code] ?? decimals));
   const elements = stripe.elements({ mode: 'payment', amount, currency: code, allowedPaymentMethodTypes: methods, captureMethod: 'automatic', ...look() });
   const payment = elements.create('payment');

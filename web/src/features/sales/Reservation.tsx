@@ -64,6 +64,7 @@ export function Reservation({ sale, terms, mayRecord }: Props & { mayRecord: boo
           [t`Pay by`, isOpen && formatDateTime(new Date(terms.payBy))],
           [t`Payment reference`, inFours(terms.reference)],
           [t`Received so far`, isOpen && received],
+          [t`Still due`, isOpen && received !== '' && money(terms.due, currency)],
         ]}
       />
       {mayRecord && sale.total > 0 && (
@@ -91,13 +92,12 @@ function ReceiptForm({ sale, terms, onDone }: Props & { onDone: () => void }): R
   const currency = useCurrency();
   const command = useSaleCommand();
   const [payment, setPayment] = useState<CounterPayment>(
-    terms.receipts[0]?.payment ?? (terms.bank ? 'transfer' : 'cash'),
+    terms.bank && (!terms.byStaff || sale.contact?.email || sale.invoices?.length)
+      ? 'transfer'
+      : 'cash',
   );
   const isOpen = sale.orderStatus === 'created';
-  const due = terms.receipts.reduce(
-    (rest, each) => (each.payment === payment ? rest - each.amount : rest),
-    sale.total,
-  );
+  const { due } = terms;
   const amountOf = (text = ''): number =>
     text.trim() ? Number(readPrice(text, currency)) : isOpen ? due : 0;
   const run = async ({ amount = '' }: Record<string, string>): Promise<void> => {
@@ -113,8 +113,7 @@ function ReceiptForm({ sale, terms, onDone }: Props & { onDone: () => void }): R
   const consequenceOf = (amount: number): string => {
     const difference = Number((amount - due).toFixed(currency.decimals));
     if (!isOpen) return t`The order needs no more money, so you owe this amount to the buyer.`;
-    if (difference < 0)
-      return t`The order stays unpaid until the rest has arrived in the same way.`;
+    if (difference < 0) return t`The order stays unpaid until the rest has arrived.`;
     return difference > 0
       ? t`The buyer gets the tickets, and you owe the buyer ${{ amount: money(difference, currency) }}.`
       : t`The buyer gets the tickets.`;

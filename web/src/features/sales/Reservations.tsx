@@ -59,7 +59,11 @@ export function Reservations(): ReactNode {
                 cell: ({ items }) => formatCount(items.length),
                 isNumber: true,
               },
-              { header: t`Total`, cell: ({ total }) => money(total, currency), isNumber: true },
+              {
+                header: t`Still due`,
+                cell: ({ total, payLater }) => money(payLater?.due ?? total, currency),
+                isNumber: true,
+              },
             ]}
           />
         </>

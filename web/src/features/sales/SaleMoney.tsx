@@ -108,7 +108,7 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
         )}
         {refunding && ticket && (
           <Dialog
-            title={t`Refund this ticket`}
+            title={sale.items.includes(ticket) ? t`Refund this ticket` : t`Refund this extra`}
             closeLabel={t`Do not refund`}
             onClose={refunding.onEnd}
           >

@@ -12,11 +12,12 @@ export const isDisputed = ({ disputes }: Sale): boolean => disputes.some(({ stat
 
 export const isNotCovered = (refund: Refund | undefined): boolean => refund?.status === 'failed' && refund.reason === 'not_covered';
 
+export const extrasOf = (sale: Sale): Item[] => (sale.extras ?? []).map(({ id, name, price, status }): Item => ({ ticketId: id, title: name, price, status }));
+
 /** The tickets and extras that are valid, or void without a refund, and that no refund names. */
 export function unrefundedTickets(sale: Sale): Item[] {
   const named = standingRefunds(sale).flatMap(({ ticketIds, extraIds = [] }) => [...ticketIds, ...extraIds]);
-  const extras = (sale.extras ?? []).map(({ id, name, price, status }): Item => ({ ticketId: id, title: name, price, status }));
-  return [...sale.items, ...extras].filter((item) => (isValid(item) || item.voidReason !== undefined) && !named.includes(item.ticketId));
+  return [...sale.items, ...extrasOf(sale)].filter((item) => (isValid(item) || item.voidReason !== undefined) && !named.includes(item.ticketId));
 }
 
 /** A refund of tickets also pays what is owed and not under way. */

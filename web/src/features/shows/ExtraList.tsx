@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Field } from '@/components/Field';
 import { fieldErrors } from '@/components/Notice';
-import { money } from '@/lib/format';
+import { formatCount, money } from '@/lib/format';
 import { signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
 import type { ShowCategory } from './api';
@@ -55,6 +55,9 @@ export function ExtraList({ extras, choice, error, onChange }: Props): ReactNode
       <li key={name} className={css.line}>
         <div>
           <strong dir="auto">{`${name} · ${priceToPay(extra) === 0 ? t`Free` : money(priceToPay(extra), currency)}`}</strong>
+          {typeof extra.taxRate === 'number' && extra.taxRate > 0 && (
+            <p className={css.small}>{t`Includes ${{ rate: formatCount(extra.taxRate) }}% VAT.`}</p>
+          )}
           {left < quantity_max && (
             <p className={css.small}>
               {left === 0

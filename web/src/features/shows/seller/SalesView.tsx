@@ -67,7 +67,7 @@ export function SalesView({ show }: { show: Show }) {
                 <CategoryName name={category.name} hidden={show.categories.find(({ name }) => name === category.name)?.hidden} />
               </th>
               {columns.map((name) => (
-                <td key={name}>{formatCount(category[name])}</td>
+                <td key={name}>{name === 'available' && show.extras?.some((each) => each.donation && each.name === category.name) ? '' : formatCount(category[name])}</td>
               ))}
             </tr>
           ))}

@@ -1,9 +1,9 @@
-// An order's tickets, with their holders and a refund for each.
+// An order's tickets and extras, with their holders and a refund for each.
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { DataTable } from '@/components/DataTable';
-import { isValid, type Item } from '@/features/sales/refundable';
+import { extrasOf, isValid, type Item } from '@/features/sales/refundable';
 import { formatDateTime, isolated, money, ticketNumber } from '@/lib/format';
 import type { Sale, Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
@@ -25,8 +25,13 @@ export function OrderTickets({
 }: Props): ReactNode {
   const currency = useCurrency();
   const placeOf = ({ ticketId }: Item) => order.tickets?.find(({ id }) => id === ticketId);
+  const isTicket = (item: Item): boolean => sale.items.includes(item);
+  const refundLabel = (item: Item): string =>
+    isTicket(item) ? t`Refund this ticket…` : t`Refund this extra…`;
   const nameOf = (item: Item): string =>
-    sale.showId ? seatText(placeOf(item) ?? {}) || t`General admission` : item.title;
+    sale.showId && isTicket(item)
+      ? seatText(placeOf(item) ?? {}) || t`General admission`
+      : item.title;
   const numberOf = ({ ticketId }: Item): string => ticketNumber(ticketId);
   const state = (item: Item): ReactNode => {
     const holder = holders.find(({ ticketId }) => ticketId === item.ticketId);
@@ -34,7 +39,7 @@ export function OrderTickets({
       unpaid: t`Not paid`,
       valid: holder?.admittedAt ? t`Checked in` : t`Valid`,
       void: t`Ticket voided`,
-      relisted: t`Ticket returned`,
+      relisted: isTicket(item) ? t`Ticket returned` : t`Returned`,
       resold: t`Ticket resold`,
     };
     const notes = [
@@ -55,7 +60,7 @@ export function OrderTickets({
   return (
     <DataTable
       label={t`Tickets`}
-      rows={sale.items}
+      rows={[...sale.items, ...extrasOf(sale)]}
       idOf={({ ticketId }) => ticketId}
       columns={[
         {
@@ -76,11 +81,13 @@ export function OrderTickets({
           isNumber: true,
           isUnlabelled: true,
           cell: (item) =>
-            refundable.includes(item) && (
+            refundable.some(({ ticketId }) => ticketId === item.ticketId) && (
               <Button
-                aria-label={`${t`Refund this ticket…`} ${nameOf(item)}, ${numberOf(item)}`}
+                aria-label={`${refundLabel(item)} ${nameOf(item)}, ${numberOf(item)}`}
                 onClick={() => onRefund(item)}
-              >{t`Refund this ticket…`}</Button>
+              >
+                {refundLabel(item)}
+              </Button>
             ),
         },
       ]}
