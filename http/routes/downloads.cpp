@@ -1,11 +1,7 @@
 #include "http/routes/downloads.hpp"
 
-#include <algorithm>
 #include <utility>
 
-#include "actors/market/shows/local_time.hpp"
-#include "base/hex.hpp"
-#include "http/front/ascii.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/views/problem.hpp"
 
@@ -18,40 +14,11 @@ Validated<char> read_separator(const Request& request) {
       complaint_of(code::invalid_parameter, phrase("Separator must be comma or semicolon"))}};
 }
 
-std::string file_name_of(std::string_view title) {
-  constexpr std::size_t bytes_max = 60;
-  std::string name;
-  for (const char c : title) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (name.size() >= bytes_max && (byte & 0xC0U) != 0x80U) break;
-    if (byte >= 0x80U || is_alpha(c) || is_digit(c))
-      name += c;
-    else if (!name.empty() && name.back() != '-')
-      name += '-';
-  }
-  if (name.ends_with('-')) name.pop_back();
-  return name.empty() ? "show" : name;
-}
-
-std::string file_name_of(const Show::Details& show) {
-  std::string start = local_time_text(show.starts_at, show.time_zone).substr(0, 16);
-  std::ranges::replace(start, 'T', '-');
-  std::erase(start, ':');
-  return file_name_of(show.title) + '-' + start;
-}
-
-std::string attachment_named(const std::string& name) {
-  std::string ascii = name;
-  std::erase_if(ascii, [](char c) { return static_cast<unsigned char>(c) >= 0x80U; });
-  const std::string plain = "attachment; filename=\"" + ascii + '"';
-  return ascii == name ? plain : plain + "; filename*=UTF-8''" + percent_encoded(name);
-}
-
 Response csv_download(std::string text, const std::string& name) {
   Response response;
   response.body = std::move(text);
   response.header("Content-Type", "text/csv; charset=utf-8").header("Cache-Control", "no-store");
-  response.header("Content-Disposition", attachment_named(name + ".csv"));
+  response.header("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   return response;
 }
 
@@ -75,7 +42,7 @@ Reply pdf_download(Context& context, const Principal& caller, Printout content, 
   Response response;
   response.body = co_await context.services.print(downloading_user(caller), std::move(content));
   response.header("Content-Type", "application/pdf").header("Cache-Control", "private, no-store");
-  response.header("Content-Disposition", attachment_named(name + ".pdf"));
+  response.header("Content-Disposition", "attachment; filename=\"" + name + ".pdf\"");
   co_return response;
 }
 

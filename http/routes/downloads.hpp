@@ -3,17 +3,10 @@
 
 #include <string>
 
-#include "actors/market/domain/shows/show.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::http {
-
-// The words of a title, or of a show's title and start, joined by dashes: "Hamlet-2047-06-14-1930".
-[[nodiscard]] std::string file_name_of(std::string_view title);
-[[nodiscard]] std::string file_name_of(const Show::Details& show);
-// A Content-Disposition (RFC 6266). The name has no quotes, backslashes or control characters.
-[[nodiscard]] std::string attachment_named(const std::string& name);
 
 // ?separator=comma or semicolon.
 [[nodiscard]] Validated<char> read_separator(const Request& request);

@@ -44,7 +44,8 @@ class Extras(OfficeShop):
         [ticket] = self.ann.pay(order)
         wine = order["extras"][0]["id"]
         self.assertEqual(self.seller.tries("POST", "check-ins", ticketId=wine), "410 ticket_void")
-        self.assertGreaterEqual(self.ann.call("POST", f"tickets/{wine}/resale", price=1).status, 400)
+        self.assertGreaterEqual(self.ann.call("POST", f"tickets/{wine}/resale", price=1).status,
+                                400)
         self.assertGreaterEqual(
             self.ann.call("POST", f"tickets/{wine}/transfer", email=self.ben.email).status, 400)
         self.assertEqual(self.available(show), 49)

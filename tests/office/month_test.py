@@ -41,7 +41,8 @@ class Month(OfficeShop):
             self.ann.does("PUT", path, **firm, country="AT")
             documents = self.documents(order, 3)
         self.assertEqual([picked(each, "kind", "total", "buyerName") for each in documents],
-                         [["invoice", 300, ""], ["credit_note", -300, ""], ["invoice", 300, "Firm"]])
+                         [["invoice", 300, ""], ["credit_note", -300, ""],
+                          ["invoice", 300, "Firm"]])
         self.assertIn("Austria", self.printed(documents[2]))
         self.assertNotIn("needsAddress", self.sale(order))
         self.seller.does("POST", f"orders/{order}/refunds")
@@ -54,7 +55,8 @@ class Month(OfficeShop):
         self.ann.resell(ticket, 30)
         bought = self.ben.buy(ticket["id"])
         eventually("the refund", lambda: self.ann.refunded(ticket) == 28)
-        self.assertEqual([each["total"] for each in self.documents(ticket["orderId"], 2)], [30, -28])
+        self.assertEqual([each["total"] for each in self.documents(ticket["orderId"], 2)],
+                         [30, -28])
         self.seller.does("POST", f"shows/{show}/cancel")
         eventually("both refunds",
                    lambda: [self.ann.refunded(ticket), self.ben.refunded(bought)] == [30, 30])

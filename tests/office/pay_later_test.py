@@ -64,7 +64,7 @@ class PayLater(OfficeShop):
         self.assertEqual(self.documents(order, 1), [invoice])
         self.assertEqual(self.seller.does("GET", "box-office/reservations"), [])
 
-    def test_staff_reserve_beyond_the_limit_on_unpaid_orders_and_the_caller_pays_on_collection(self):
+    def test_staff_reserve_beyond_the_limit_on_unpaid_orders_and_a_caller_pays_on_collection(self):
         _, order = (self.reserve(name="Kim") for _ in range(2))
         self.assertEqual(len(self.seller.does("POST", "seller/orders/search", text="Kim")), 2)
         self.restart()

@@ -189,7 +189,9 @@ class Conventions(RouteCase):
                     copies_of_address(operation, plain))
             return both if min(both) >= 0 else None
 
-        self.assertLessEqual(*eventually("counts that no compaction has lowered", counts))
+        # A stored key adds a copy every time, and a write in the background only now and then.
+        rounds = [eventually("counts that no compaction has lowered", counts) for _ in range(3)]
+        self.assertLessEqual(*(sorted(each)[1] for each in zip(*rounds)), rounds)
 
     def check_that_the_address_is_erased(self, operation):
         call = case_of(operation)(self)

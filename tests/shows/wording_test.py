@@ -1,11 +1,12 @@
-"""A show's text and name suit the calendar, search engines and files."""
+"""A show's text suits its page and a calendar."""
 import json
 import re
 import unittest
 
 from shared_shop import SharedShop
 
-TEXT = "## Cast\n\n**Ada** as *Hamlet*\n\n- [Trailer](https://example.com/t)\n- See www.example.com."
+TEXT = ("## Cast\n\n**Ada** as *Hamlet*\n\n"
+        "- [Trailer](https://example.com/t)\n- See www.example.com.")
 PLAIN = "Cast\n\nAda as Hamlet\n\n- Trailer (https://example.com/t)\n- See www.example.com."
 
 
@@ -25,17 +26,6 @@ class Wording(SharedShop):
         html = self.ann.does("GET", f"shows/{show}")["descriptionHtml"]
         self.assertEqual(re.findall(r'href="(.*?)">(.*?)<', html),
                          [("https://www.example.com/a_b_c", "www.example.com/a_b_c")])
-
-    def test_files_are_named_after_their_show(self):
-        show = self.seller.publish(title='Faust: "Part/1"')
-        order = self.ann.book(show)[0]["orderId"]
-        answers = (self.calendar(show), self.seller.call("GET", f"shows/{show}/sales.csv"),
-                   self.ann.call("GET", f"orders/{order}/tickets.pdf"))
-        self.assertEqual([each.headers["Content-Disposition"].split('"')[1] for each in answers],
-                         ["Faust-Part-1-2037-06-14-1930.ics",
-                          "sales-Faust-Part-1-2037-06-14-1930.csv", "tickets-Faust-Part-1.pdf"])
-        disposition = self.calendar(self.seller.publish(title="Räuber")).headers
-        self.assertIn("filename*=UTF-8''R%C3%A4uber-2037", disposition["Content-Disposition"])
 
 
 if __name__ == "__main__":

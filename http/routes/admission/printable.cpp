@@ -42,8 +42,7 @@ Reply download(Context& context, const Request& request, const Principal& caller
     co_return error_response(
         409, code::nothing_to_print,
         phrase("There is no valid ticket to print: it is unpaid, refunded, transferred or resold"));
-  const std::string name = "tickets-" + file_name_of(tickets.front().title);
-  co_return co_await pdf_download(context, caller, std::move(tickets), name);
+  co_return co_await pdf_download(context, caller, std::move(tickets), "tickets-" + id.hex());
 }
 
 }  // namespace

@@ -74,6 +74,7 @@ Reply list_entries(Context& context, const Request& request) {
   const auto first = parse_entry_place(wanted.after.value_or(EntryPlace{}.text()));
   if (!first || first->shard >= ledger.shard_count()) co_return unknown_cursor();
 
+  const auto books = venue == "true" ? LedgerScope::venue : LedgerScope::ledger;
   EntryPlace place = *first;
   std::string body;
   JsonWriter json{body};
@@ -83,8 +84,7 @@ Reply list_entries(Context& context, const Request& request) {
   for (int parts = 0; place.shard < ledger.shard_count() && entries < page_entries &&
                       records < page_records && parts < page_parts_max;
        ++parts) {
-    const auto part = co_await ledger.read(
-        place.shard, place.from, venue == "true" ? LedgerScope::venue : LedgerScope::ledger);
+    const auto part = co_await ledger.read(place.shard, place.from, books);
     for (const LedgerLine& line : part.lines)
       write_ledger_line(json, line, context.options.currency());
     entries += part.lines.size();

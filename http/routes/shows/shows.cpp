@@ -8,7 +8,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
@@ -149,7 +148,7 @@ Reply get_show_calendar(Context& context, const Request& request, const FoundSho
   response.body = calendar_of(show.id, *show.state, show_page_url(context, request, show.id), text);
   response.header("Vary", "Accept-Language");
   response.header("Content-Type", "text/calendar; charset=utf-8");
-  response.header("Content-Disposition", attachment_named(file_name_of(details) + ".ics"));
+  response.header("Content-Disposition", "attachment; filename=\"show.ics\"");
   co_return response;
 }
 

@@ -10,15 +10,10 @@ const file_kept_ms = 60_000;
 /** Where numbers have a decimal comma, spreadsheets expect semicolons. They follow the system, not the page. */
 export const csvSeparator = (): string => ((0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma');
 
-function nameIn(disposition: string): string | undefined {
-  const encoded = /filename\*=UTF-8''(\S+)/.exec(disposition)?.[1];
-  return encoded ? decodeURIComponent(encoded) : /filename="(.+?)"/.exec(disposition)?.[1];
-}
-
-async function fetchFile(path: string, headers: Record<string, string>): Promise<{ blob: Blob; name: string | undefined }> {
+async function fetchFile(path: string, headers: Record<string, string>): Promise<Blob> {
   try {
     const response = await fetch(path, { headers: { ...headers, ...languageHeader() }, cache: 'no-store' });
-    if (response.ok) return { blob: await response.blob(), name: nameIn(response.headers.get('Content-Disposition') ?? '') };
+    if (response.ok) return await response.blob();
     const { errors = [{ message: t`Something went wrong here.` }] } = (await response.json()) as { errors?: ErrorEntry[] };
     throw new ApiError(response.status, errors, Number(response.headers.get('Retry-After')) * 1000 || 0);
   } catch (error) {
@@ -32,8 +27,7 @@ export function download(path: string, name: string, user: string | null, organi
 }
 
 export async function saveFile(path: string, name: string, headers: Record<string, string>): Promise<void> {
-  const file = await fetchFile(path, headers);
-  const href = URL.createObjectURL(file.blob);
-  Object.assign(document.createElement('a'), { href, download: file.name ?? name }).click();
+  const href = URL.createObjectURL(await fetchFile(path, headers));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), file_kept_ms);
 }

@@ -387,8 +387,8 @@ bool AllocationBatch::stage_order(const Placement& placement) {
 // Whoever has reserved through the box office gets a guest's link, to pay by card.
 bool AllocationBatch::stage_records(const Placement& placement, const Allocator::Hold& hold) {
   bool is_accepted = true;
-  const auto stage = [&](Order::Command command) {
-    is_accepted &= transaction_.stage<Order>(placement.order, std::move(command), now_).has_value();
+  const auto stage = [&](const Order::Command& command) {
+    is_accepted &= transaction_.stage<Order>(placement.order, command, now_).has_value();
   };
   if (hold.guest) {
     stage(Order::SetContact{hold.guest->contact});

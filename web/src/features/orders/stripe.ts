@@ -59,7 +59,7 @@ export async function mountPayment(key: string, target: HTMLElement, total: numb
   const elements = stripe.elements({ mode: 'payment', amount, currency: code, allowedPaymentMethodTypes: methods, captureMethod: 'automatic', ...look() });
   const payment = elements.create('payment');
   payment.mount(target);
-  const stopWatching = watchTheme(() => elements.update(look()));
+  const stopWatching = watchTheme(() => void elements.update(look()));
   return {
     async tokenize() {
       const submitted = await elements.submit();
