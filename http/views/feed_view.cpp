@@ -153,7 +153,8 @@ struct TellOrder : Teller {
   void operator()(const Order::RefundChanged& e) const {
     if (!is_published(e)) return;
     auto data = json_of([&](JsonWriter& json) {
-      write_refund_facts(json.begin_object(), e.refund, e.entry.value().source.value().is_for_show,
+      const auto& source = e.entry.value().source;
+      write_refund_facts(json.begin_object(), e.refund, source && source->is_for_show,
                          style.currency);
       json.field("orderId", id.hex()).field("paymentId", e.payment.hex());
       json.field("test", e.entry.value().mode != PaymentMode::live).end_object();

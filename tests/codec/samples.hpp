@@ -80,6 +80,8 @@ inline const OrderedShow sample_seats{*ShowId::parse("65a1b2c3beef000000000000")
 inline const SeatMove sample_move{
     sample_ticket, {sample_ticket, Money{1'070}, "Stalls", "Left", "A", "1", 9}, sample_buyer};
 inline const Contact sample_contact{"Zoë", "Bonn", "DE2", "zoe@example.com"};
+inline const Answers sample_answers{
+    {{"q1", 1, "Zoë"}}, {{"q1", Question::Kind::name, "Name", true, true}}, sample_time, 7};
 inline const Document sample_document{
     sample_order, 1, {{1, "Fête", {-1'070}, {{1}, {2}, {-70}}}}, 7'000};
 inline const PayoutAccount sample_payout{PaymentMode::test, "acct_1", true};
@@ -145,6 +147,17 @@ inline Samples<Order> samples(const Order*) {
       {"order_assigned", Order::Assigned{sample_buyer}},
       {"order_terms_accepted",
        Order::TermsAccepted{sample_buyer, {ShopFileId::mint(1'000, 2, 3), sample_time}}},
+      {"order_receipt_unapplied",
+       Order::ReceiptUnapplied{sample_buyer,
+                               sample_payment,
+                               PaymentMode::test,
+                               {.payee = sample_seller,
+                                .counter = CounterSale{Tender::transfer, sample_seller},
+                                .unapplied = Money{500}},
+                               sample_time}},
+      {"order_buyer_reminded", Order::BuyerReminded{sample_buyer}},
+      {"order_answers_set", Order::AnswersSet{sample_buyer, sample_answers}},
+      {"order_new_invoice_requested", Order::NewInvoiceRequested{sample_buyer}},
   };
 }
 
@@ -384,6 +397,12 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_set_guest", Order::SetGuest{{"de", {"network-1"}, sample_time}}},
       {"order_assign", Order::Assign{sample_buyer}},
       {"order_accept_terms", Order::AcceptTerms{sample_buyer, ShopFileId::mint(1'000, 2, 3)}},
+      {"order_record_receipt",
+       Order::RecordReceipt{
+           sample_payment, {Tender::transfer, sample_seller}, {500}, PaymentMode::test}},
+      {"order_record_payback", Order::RecordPayback{sample_refund.id, sample_seller}},
+      {"order_move_deadline", Order::MoveDeadline{sample_deadline}},
+      {"order_set_answers", Order::SetAnswers{sample_answers}},
   };
 }
 

@@ -26,6 +26,22 @@ Entry sale_at(TimeMs at, PaymentMode mode = PaymentMode::live) {
           {{LedgerAccount::charges, {100}}, {LedgerAccount::takings, {-100}}}};
 }
 
+// What a sale in every minute adds for the months of all time zones.
+std::size_t bytes_for_months(TimeMs minutes, const UserId& payee) {
+  ShardTotals totals;
+  for (TimeMs minute = 0; minute < minutes; ++minute) {
+    Entry sale = sale_at(new_year + minute * 60'000);
+    sale.payee = payee;
+    totals.add_for_venue(sale, 1, sale.at);
+  }
+  return totals.bytes() - ShardTotals{}.bytes();
+}
+
+TEST_CASE("the totals for the months of all time zones grow with the months, not with the sales") {
+  constexpr TimeMs year_minutes = TimeMs{365} * 24 * 60;
+  CHECK(bytes_for_months(year_minutes, {}) < 12 * 60'000);
+}
+
 TEST_CASE("test money never counts as a live show's takings") {
   ShardTotals totals;
   totals.add(sale_at(new_year), 1);
@@ -47,14 +63,14 @@ TEST_CASE("a show's totals stay small however long it sells") {
   CHECK(sales.bucket_ms == 21'600'000);
   CHECK(sales.buckets.size() == 56);
   CHECK(sales.buckets.front().tickets == 720);
-  CHECK(totals.bytes() < 20'000);
+  CHECK(totals.bytes() - bytes_for_months(20'000, {}) < 20'000);
 }
 
 TEST_CASE("a seller's recent sales take a bounded space") {
   ShardTotals totals;
   for (TimeMs minute = 0; minute < 200'000; ++minute)
     totals.add(sale_at(new_year + minute * 60'000), 1);
-  CHECK(totals.bytes() < 270'000);
+  CHECK(totals.bytes() - bytes_for_months(200'000, theatre) < 270'000);
 }
 
 TEST_CASE("a seller's recent sales are summed by day, and older ones are forgotten") {

@@ -17,7 +17,8 @@ struct ShopRules {
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
   bool counts_by_proof = false;        // see standing.hpp
   bool can_prove = false;              // the shop sends mail
-  DurationMs answers_kept_ms = 0;      // after the show; 0: until the buyer is erased
+  // After the show; 0: until the buyer is erased.
+  DurationMs answers_kept_ms = DurationMs{365} * 86'400'000;
   bool is_venue = false;  // only operators found organisations; it implies sellers_need_approval
 
   [[nodiscard]] bool limits_holds() const {

@@ -31,3 +31,6 @@ afterEach(({ task }) => {
   localStorage.clear();
   window.history.replaceState(null, '', '/');
 });
+
+// jsdom lacks it, and a download calls it long after its test has ended.
+URL.revokeObjectURL = () => undefined;
