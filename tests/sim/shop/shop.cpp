@@ -21,6 +21,7 @@ MarketOptions options_of(Seed seed) {
   options.settle_retry_ms_max = options.reminder_retry_ms_max = 2'000;
   options.let_go_after_ms = 2'000;
   options.challenge_ms = 3'000;
+  options.rules.answers_kept_ms = 0;  // a run ends long before such a period
   options.payouts = payout_mode_of(seed) != PayoutMode::off;
   options.holds_payouts = payout_mode_of(seed) == PayoutMode::held;
   options.payout_delay_ms = payout_delay_ms;
