@@ -39,6 +39,7 @@ bench() {  # [SCENARIO] [its arguments]
     case $scenario in
       headline | show_orders) need_peers ;&
       scale_out | expiry | footprint | check_in | show_totals) targets=(--target usher usher-load) ;;
+      month_report) targets=(--target usher usher_other_clock) ;;
       on_sale)
         need_node
         build_web
