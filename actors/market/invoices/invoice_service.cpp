@@ -32,9 +32,10 @@ struct OrdersToBill {
   }
 };
 
-struct Documents {
-  static constexpr QueryId id = QueryNumber::documents_by_rate;
-  using Item = RatedDocument;
+template <QueryId number, class Row, auto row_of>
+struct DocumentsAs {
+  static constexpr QueryId id = number;
+  using Item = Row;
   SellerPeriod period;
   PageRequest page;
 
@@ -42,26 +43,16 @@ struct Documents {
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     return read_period<Item>(runtime.journal, View::documents, period, page, scan,
                              [](const OrderId&, const Order::State& order, std::size_t index) {
-                               return summary_of(order.documents.value().at(index));
+                               return row_of(order.documents.value().at(index));
                              });
   }
 };
 
+DocumentSummary plain_summary_of(const Document& document) { return summary_of(document).summary; }
+
+using Documents = DocumentsAs<QueryNumber::documents_by_rate, RatedDocument, summary_of>;
 // Below cluster version 14, where a document has one rate.
-struct PlainDocuments {
-  static constexpr QueryId id = QueryNumber::documents;
-  using Item = DocumentSummary;
-  SellerPeriod period;
-  PageRequest page;
-
-  [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return paged(runtime.lists, page); }
-  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
-    return read_period<Item>(runtime.journal, View::documents, period, page, scan,
-                             [](const OrderId&, const Order::State& order, std::size_t index) {
-                               return summary_of(order.documents.value().at(index)).summary;
-                             });
-  }
-};
+using PlainDocuments = DocumentsAs<QueryNumber::documents, DocumentSummary, plain_summary_of>;
 
 InvoicerId invoicer_of(const UserId& seller) {
   return id_from_hash<InvoicerId>(seller.text, "invoicer");

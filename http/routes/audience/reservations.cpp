@@ -1,7 +1,6 @@
 // Orders that are paid later, and the answers of an order.
 #include "actors/market/audience/reservations.hpp"
 
-#include "actors/market/organisations/membership.hpp"
 #include "http/requests/order_additions.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
@@ -10,12 +9,6 @@
 namespace usher::http {
 namespace reservation_routes {
 namespace {
-
-RouteTask<SaleAccess> access_as_staff(Context& context, const Request& request) {
-  const auto sale = co_await access_sale(context, request);
-  co_await authorise(context.call_by(sale.caller), Action::sell_at_counter, sale.first_seller());
-  co_return sale;
-}
 
 // POST /api/orders/:id/receipts {payment, amount?}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
 Reply post_receipt(Context& context, const Request& request, const JsonValue& body,
@@ -39,7 +32,8 @@ Reply post_payback(Context& context, const Request& request, const SaleAccess& s
 Reply put_deadline(Context& context, const Request&, const JsonValue& body,
                    const SaleAccess& sale) {
   const Invocation call = context.call_by(sale.caller);
-  const auto show = co_await show_summary(call, sale.order.state->clearer());
+  const auto show =
+      co_await show_summary_for(call, Action::sell_at_counter, sale.order.state->clearer());
   const auto deadline = co_await read_pay_by(body, show.occasion, context.market.now());
   const auto order = co_await move_deadline(call, sale.id, deadline);
   co_return co_await render_sale(context, sale.id, order, sale.viewer);
@@ -61,9 +55,9 @@ void add_reservation_routes(Routes& routes) {
   const Repeats as_it_is = replayed_by(replay_sale);
   routes
       .on("POST", "/api/orders/:id/receipts",
-          {post_receipt, can_issue_tickets, form_body, access_as_staff}, as_it_is)
-      .on("POST", "/api/orders/:id/paybacks", {post_payback, access_as_staff}, as_it_is)
-      .on("PUT", "/api/orders/:id/pay-by", {put_deadline, form_body, access_as_staff}, as_it_is)
+          {post_receipt, can_issue_tickets, form_body, access_sale}, as_it_is)
+      .on("POST", "/api/orders/:id/paybacks", {post_payback, access_sale}, as_it_is)
+      .on("PUT", "/api/orders/:id/pay-by", {put_deadline, form_body, access_sale}, as_it_is)
       .on("PUT", "/api/orders/:id/answers", {put_answers, object_body, access_sale}, as_it_is);
 }
 
