@@ -117,7 +117,7 @@ usher_units(usher_actors "apart=/buyer_calls"
             "cold=/(customers|identity|invoices)/|/audience/box_office"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
             "wiring=/wiring/" "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
-usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations)/"
+usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations|venues)/"
             "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"
             "cold=/routes/events/(subscriptions|tokens)|/routes/shows/(productions|seat_marks)"
             "cold=/routes/sales/(reconciliation|refunds|seller_|settlements)"

@@ -76,6 +76,7 @@ tags:
   - {name: productions, description: "One description, plan and price list for many dates"}
   - {name: tickets, description: What is for sale}
   - {name: shows, description: Dated performances with seats or general admission}
+  - {name: venues, description: "Saved halls, and the sites that show a programme"}
   - {name: orders, description: Reservations and purchases of the signed-in user}
   - {name: guests, description: Buying without an account}
   - {name: shop, description: "The name, colour, logo and legal pages"}
@@ -1493,6 +1494,9 @@ paths:
         gateway does not answer in time the answer is 503 and the order stays `awaiting:payment`
         until the outcome is known; repeat with the same Idempotency-Key, or look at the order.
 
+        If an earlier payment with another token waits for its challenge, its intent is cancelled
+        first, and the tickets stay reserved.
+
         What the sandbox's tokens do:
         - `tok_visa`, `tok_visa_debit`, `tok_mastercard`, `tok_amex`, `tok_discover`, `tok_jcb`: paid.
         - `tok_chargeDeclined`, `tok_chargeDeclinedFraudulent`, `tok_chargeDeclinedInsufficientFunds`,
@@ -2840,8 +2844,10 @@ paths:
         - {$ref: '#/components/parameters/After'}
         - {$ref: '#/components/parameters/PreferPartial'}
         - {name: q, in: query, description: 'Words of the title, venue, address or description.', schema: {type: string}}
-        - {name: from, in: query, description: 'First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago.', schema: {type: string}}
+        - {name: from, in: query, description: 'First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago. A show of more than 12 hours is listed until it ends.', schema: {type: string}}
         - {name: to, in: query, description: 'Last date at the venue, or an instant.', schema: {type: string}}
+        - {name: seller, in: query, description: 'Only the shows of this seller that have not ended. It cannot be combined with `q`, `from` or `to`.', schema: {type: string}}
+        - {name: group, in: query, description: 'List only one date of each production, where its first date would stand. It is the earliest date that is on sale, among those that the page has read.', schema: {type: string, enum: [production]}}
       responses:
         '200':
           description: One page, without `available`. A page may be short and still have a next one.
@@ -2894,6 +2900,7 @@ paths:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
         - {$ref: '#/components/parameters/PreferPartial'}
+        - {name: group, in: query, description: 'List only one date of each production, where its first date would stand. It is the earliest date that is on sale, among those that the page has read.', schema: {type: string, enum: [production]}}
       responses:
         '200':
           description: One page, without `available`. It also ends once it has about 4 MiB.
@@ -3042,10 +3049,10 @@ paths:
     get:
       tags: [shows]
       operationId: listSeats
-      summary: The seats with their ticket IDs, in physical order.
+      summary: The seats in the order of their ticket IDs, which is the physical order until the plan is changed.
       parameters:
         - {name: limit, in: query, description: 'Seats on a page. The default and maximum is that of unpaged lists.', schema: {type: integer}}
-        - {name: after, in: query, description: 'Number of seats to skip.', schema: {type: integer}}
+        - {name: after, in: query, description: 'Number of places to skip.', schema: {type: integer}}
       responses:
         '200':
           description: One page.
@@ -3064,6 +3071,9 @@ paths:
       description: |
         A CSV file with the columns section, row, seat, and category or price, or a pretix seating
         plan. At most 250,000 seats and 96 MiB. An error names the line and the cause.
+
+        With `drawn`, a published plan can change too. `ticket_reserved` then names a seat that an
+        order has, and that would be removed or get another name or category.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {name: preview, in: query, description: 'Read the file without storing it.', schema: {type: boolean}}
@@ -3078,6 +3088,8 @@ paths:
         - {name: kindColumn, in: query, description: 'Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here.', schema: {type: string}}
         - {name: unsold, in: query, description: 'Categories of the file whose seats are never sold, separated by commas. The show does not need to have them.', schema: {type: string}}
         - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
+        - {name: drawn, in: query, description: 'The body is a drawn hall: a pretix plan with 10 units between neighbours, whose seats may have a `kind` and their former `place`. It can also change a published plan.', schema: {type: boolean}}
+        - {name: replaces, in: query, description: 'The `planTag` that must still be current, or empty for no plan. Otherwise 412.', schema: {type: string}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
@@ -4058,6 +4070,8 @@ paths:
         - {name: kindColumn, in: query, description: 'Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here.', schema: {type: string}}
         - {name: unsold, in: query, description: 'Categories of the file whose seats are never sold, separated by commas. The show does not need to have them.', schema: {type: string}}
         - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
+        - {name: drawn, in: query, description: 'The body is a drawn hall: a pretix plan with 10 units between neighbours, whose seats may have a `kind` and their former `place`. It can also change a published plan.', schema: {type: boolean}}
+        - {name: replaces, in: query, description: 'The `planTag` that must still be current, or empty for no plan. Otherwise 412.', schema: {type: string}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatchETag'}
       requestBody:
@@ -4417,7 +4431,8 @@ paths:
       operationId: createCode
       summary: Make a code for a discount, a hidden category or a presale.
       description: >-
-        409 `code_exists`: the seller has this code with other terms.
+        409 `code_exists`: the seller has this code for the same show, production or whole
+        programme, with other terms. For another of them the same text makes another code.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
@@ -4870,6 +4885,142 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '412': {$ref: '#/components/responses/OtherETag'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/halls:
+    get:
+      tags: [venues]
+      operationId: listHalls
+      summary: The seller's saved halls, oldest first.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: All of them, without their plans.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Hall'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/halls/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [venues]
+      operationId: getHall
+      summary: A saved hall with its plan.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: The hall.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Hall'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [venues]
+      operationId: saveHall
+      summary: Save a drawn hall under an ID that the client chooses.
+      description: A seller can save 100 halls of about 25,000 seats each. Saving one changes no show.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {name: name, in: query, required: true, description: 'No other hall of the seller may have it.', schema: {type: string}}
+        - {name: replaces, in: query, description: 'The `tag` that must still be current. Otherwise 412.', schema: {type: string}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200':
+          description: The hall.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Hall'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [venues]
+      operationId: deleteHall
+      summary: Delete a saved hall. Shows keep their plans.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '204': {description: Deleted.}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/sites:
+    get:
+      tags: [venues]
+      operationId: getSites
+      summary: The sites that may show the seller's programme in a frame.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: The sites.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sites'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [venues]
+      operationId: setSites
+      summary: Replace them. An address is reduced to its origin.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Sites'}
+      responses:
+        '200':
+          description: The sites.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sites'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/seller/bank-account:
@@ -7359,6 +7510,7 @@ components:
         - `title_too_long`: More characters than the limit.
         - `invalid_show`: A field of the show is not valid, or the show cannot be changed in this way.
         - `invalid_seats`: The file of seats cannot be imported. The message names the line and the cause.
+        - `invalid_site`: This is not the address of a website.
         - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
         - `price_too_high`: Above the highest price, or above what can be charged.
         - `price_too_low`: Below the lowest price that can be charged.
@@ -8409,6 +8561,7 @@ components:
         title: {type: string}
         description: {type: string}
         descriptionHtml: {type: string, description: 'The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description.'}
+        otherDates: {type: boolean, description: 'Only in a grouped list, if the page has read another date of this production.'}
         productionTitle: {type: string, description: Only if this date has another title than its production.}
         picture: {$ref: '#/components/schemas/Picture'}
         venue: {type: string}
@@ -8665,7 +8818,41 @@ components:
       properties:
         section: {type: integer}
         row: {type: string}
+        position: {type: integer, description: "In a changed plan a row may come in pieces. Sorting them by this number gives the seats' physical order."}
+        absent: {type: boolean, description: 'These places are no seats and are never free. They keep the count of ticket IDs right.'}
         lines: {type: array, items: {$ref: '#/components/schemas/SeatLine'}}
+    PlanArea:
+      type: object
+      required: [kind, text, x, y, width, height, rotation, round]
+      properties:
+        kind: {type: string, enum: [shape, stage, standing, table, label]}
+        text: {type: string, description: "A standing area has its category's name, and a table its section's."}
+        x: {type: integer, description: Of its middle.}
+        y: {type: integer}
+        width: {type: integer}
+        height: {type: integer}
+        rotation: {type: integer, description: 'Clockwise around its middle, in degrees.'}
+        round: {type: boolean}
+        capacity: {type: integer, description: What a standing area suggests for its category.}
+        corners:
+          type: array
+          description: Of a polygon, from its middle.
+          items: {type: object, required: [x, y], properties: {x: {type: integer}, y: {type: integer}}}
+    Hall:
+      type: object
+      required: [id, name, seats, tag]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        seats: {type: integer}
+        tag: {type: string, description: It changes with the drawing.}
+        plan: {$ref: '#/components/schemas/SeatPlan'}
+        seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}}
+    Sites:
+      type: object
+      required: [origins]
+      properties:
+        origins: {type: array, maxItems: 20, items: {type: string, examples: ['https://www.theatre.example']}}
     SeatPlan:
       type: object
       required: [firstTicketId, categories, sections, rows]
@@ -8674,6 +8861,7 @@ components:
         categories: {type: array, items: {type: string}}
         sections: {type: array, items: {type: string}}
         rows: {type: array, items: {$ref: '#/components/schemas/SeatRow'}}
+        areas: {type: array, items: {$ref: '#/components/schemas/PlanArea'}}
     PreviewCategory:
       type: object
       required: [name, seats]

@@ -40,6 +40,7 @@ class RequestKeys;
 class ShowService;
 class SubscriptionDoor;
 class TicketService;
+class VenueService;
 class VoucherService;
 class WaitingRooms;
 
@@ -80,6 +81,7 @@ struct Market {
   IdentityService& identity;
   LeaderCalls& leaders;
   MailLimits& mail_limits;
+  VenueService& venues;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

@@ -20,6 +20,7 @@ inline constexpr ErrorCode title_too_long{"title_too_long"};
 inline constexpr ErrorCode invalid_price{"invalid_price"};
 inline constexpr ErrorCode invalid_show{"invalid_show"};
 inline constexpr ErrorCode invalid_seats{"invalid_seats"};
+inline constexpr ErrorCode invalid_site{"invalid_site"};
 inline constexpr ErrorCode price_too_high{"price_too_high"};
 inline constexpr ErrorCode price_too_low{"price_too_low"};
 inline constexpr ErrorCode ticket_id_required{"ticket_id_required"};

@@ -164,6 +164,7 @@ void add_gift_routes(Routes& routes);
 void add_support_routes(Routes& routes);
 void add_order_table_routes(Routes& routes);
 void add_identity_routes(Routes& routes);
+void add_venue_routes(Routes& routes);
 void add_address_routes(Routes& routes);
 void add_event_routes(Routes& routes);
 void add_operation_routes(Routes& routes);

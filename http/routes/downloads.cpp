@@ -1,7 +1,11 @@
 #include "http/routes/downloads.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "actors/market/shows/local_time.hpp"
+#include "base/hex.hpp"
+#include "http/front/ascii.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/views/problem.hpp"
 
@@ -14,11 +18,41 @@ Validated<char> read_separator(const Request& request) {
       complaint_of(code::invalid_parameter, phrase("Separator must be comma or semicolon"))}};
 }
 
-Response csv_download(std::string text, const std::string& name) {
+std::string file_title_of(std::string_view title) {
+  constexpr std::size_t bytes_max = 60;
+  std::string name;
+  for (const char c : title) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (name.size() >= bytes_max && (byte & 0xC0U) != 0x80U) break;
+    if (byte >= 0x80U || is_alpha(c) || is_digit(c))
+      name += c;
+    else if (!name.empty() && name.back() != '-')
+      name += '-';
+  }
+  if (name.ends_with('-')) name.pop_back();
+  return name.empty() ? "show" : name;
+}
+
+std::string file_title_of(const Occasion& show) {
+  constexpr std::size_t up_to_minutes = 16;
+  std::string start = offset_time_text(show.starts_at, show.time_zone).substr(0, up_to_minutes);
+  std::ranges::replace(start, 'T', '-');
+  std::erase(start, ':');
+  return file_title_of(show.title) + '-' + start;
+}
+
+std::string attachment(const std::string& name, const std::string& title,
+                       const std::string& extension) {
+  const std::string preferred =
+      title.empty() ? "" : "filename*=UTF-8''" + percent_encoded(title + extension) + "; ";
+  return "attachment; " + preferred + "filename=\"" + name + extension + '"';
+}
+
+Response csv_download(std::string text, const std::string& name, const std::string& title) {
   Response response;
   response.body = std::move(text);
   response.header("Content-Type", "text/csv; charset=utf-8").header("Cache-Control", "no-store");
-  response.header("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
+  response.header("Content-Disposition", attachment(name, title, ".csv"));
   return response;
 }
 
@@ -37,12 +71,13 @@ RouteTask<> refuse_download(Context& context, const Principal& caller) {
   co_return {};
 }
 
-Reply pdf_download(Context& context, const Principal& caller, Printout content, std::string name) {
+Reply pdf_download(Context& context, const Principal& caller, Printout content, std::string name,
+                   std::string title) {
   if (!context.services.print) co_return problem(failed_with(Failure::unavailable).value());
   Response response;
   response.body = co_await context.services.print(downloading_user(caller), std::move(content));
   response.header("Content-Type", "application/pdf").header("Cache-Control", "private, no-store");
-  response.header("Content-Disposition", "attachment; filename=\"" + name + ".pdf\"");
+  response.header("Content-Disposition", attachment(name, title, ".pdf"));
   co_return response;
 }
 

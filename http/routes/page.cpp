@@ -8,6 +8,7 @@
 
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/venues/venue_service.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
 #include "http/front/rate_limit.hpp"
@@ -15,6 +16,7 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/shows/show_access.hpp"
 #include "http/routes/shows/show_head.hpp"
 #include "http/routes/standing.hpp"
 #include "http/views/identity/shop_view.hpp"
@@ -32,6 +34,7 @@ constexpr std::string_view placeholder =
     R"(<script type="application/json" id="initial-state">null</script>)";
 constexpr std::string_view state_begin = R"(<script type="application/json" id="initial-state">)";
 constexpr std::string_view state_end = "</script>";
+constexpr std::string_view embed_path = "/embed/";  // followed by the seller's id
 
 // The first poster is the page's largest element, so it is fetched beside the scripts. Users' text
 // cannot pass for this field, because its quotes are escaped.
@@ -86,6 +89,81 @@ Reply page_with_state(Context& context, const Request& request, const std::strin
   co_return response;
 }
 
+Response file_for_browser(Response response, const Request& request) {
+  response.header("X-Content-Type-Options", "nosniff");
+  if (request.secure) response.header("Strict-Transport-Security", "max-age=31536000");
+  return response;
+}
+
+Response plain_text(int status, std::string text, const Request& request) {
+  Response response;
+  response.status = status;
+  response.body = std::move(text);
+  response.header("Content-Type", "text/plain; charset=utf-8");
+  if (status != 200) response.header("Retry-After", "5");
+  return file_for_browser(std::move(response), request);
+}
+
+// The only page that other sites may frame. It is the same for everybody, so a site that tricks a
+// visitor into clicking on it gains nothing.
+Reply embedded_page(Context& context, const Request& request, const StaticFiles& files) {
+  if (refuse_request(context, request)) co_return plain_text(429, "Too many requests\n", request);
+  const UserId seller{request.path.substr(embed_path.size())};
+  const auto venue = co_await attempt(context.market.venues.get(seller, context.deadline()));
+  if (!venue) co_return plain_text(503, "Service unavailable\n", request);
+  Response response;
+  response.body = with_needed_parts(files.index_html(), request);
+  if (const auto at = response.body.find(placeholder); at != std::string::npos) {
+    const Request anonymous{};
+    const std::string state = co_await page_state(context, anonymous);
+    response.body.replace(at, placeholder.size(),
+                          std::string{state_begin}.append(state).append(state_end));
+  }
+  std::string ancestors;
+  for (const std::string& site : venue->sites) ancestors.append(1, ' ').append(site);
+  response.header("Content-Type", "text/html; charset=utf-8").header("Cache-Control", "no-store");
+  response.header("Content-Security-Policy",
+                  "default-src 'self'; object-src 'none'; base-uri 'self'; form-action 'none'; "
+                  "frame-ancestors" +
+                      (ancestors.empty() ? " 'none'" : ancestors));
+  response.header("Referrer-Policy", "same-origin").header("X-Robots-Tag", "noindex");
+  co_return file_for_browser(std::move(response), request);
+}
+
+Reply sitemap(Context& context, const Request& request) {
+  if (refuse_request(context, request)) co_return plain_text(429, "Too many requests\n", request);
+  auto xml = co_await attempt(sitemap_of(context, request));
+  if (!xml) co_return plain_text(503, "Service unavailable\n", request);
+  Response response;
+  response.body = *std::move(xml);
+  response.header("Content-Type", "application/xml; charset=utf-8");
+  response.header("Cache-Control", "public, max-age=3600");
+  co_return file_for_browser(std::move(response), request);
+}
+
+Reply robots(Context& context, const Request& request) {
+  const std::string origin = origin_of(context, request);
+  co_return plain_text(200, "User-agent: *\nDisallow:\nSitemap: " + origin + "/sitemap.xml\n",
+                       request);
+}
+
+// A file of the web folder comes before what the node makes itself.
+Handler with_made_pages(std::shared_ptr<const StaticFiles> files, std::shared_ptr<Context> context,
+                        Handler others) {
+  return [files = std::move(files), context = std::move(context),
+          others = std::move(others)](const Request& request) {
+    const bool is_read = request.method == "GET" || request.method == "HEAD";
+    const auto lacks = [&](std::string_view path) {
+      return is_read && request.path == path && files->respond(request).status == 404;
+    };
+    if (is_read && request.path.starts_with(embed_path))
+      return serve(embedded_page(*context, request, *files));
+    if (lacks("/sitemap.xml")) return serve(sitemap(*context, request));
+    if (lacks("/robots.txt")) return serve(robots(*context, request));
+    return others(request);
+  };
+}
+
 }  // namespace
 
 const std::vector<std::string>& page_paths() {
@@ -133,6 +211,9 @@ const std::vector<std::string>& page_paths() {
       "/office/orders/:id",
       "/door/guests",
       "/auth/link",
+      "/halls",
+      "/halls/:id",
+      "/website",
   };
   return paths;
 }
@@ -189,7 +270,7 @@ Handler page_handler(std::shared_ptr<const StaticFiles> files, std::shared_ptr<C
   auto hook = [context](const Request& request, const std::string& index_html) {
     return serve(page_with_state(*context, request, index_html));
   };
-  return api_or(std::move(context), static_files(files, std::move(hook)));
+  return api_or(context, with_made_pages(files, context, static_files(files, std::move(hook))));
 }
 
 }  // namespace usher::http

@@ -229,6 +229,7 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_support_routes(routes);
   add_order_table_routes(routes);
   add_identity_routes(routes);
+  add_venue_routes(routes);
   add_address_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);

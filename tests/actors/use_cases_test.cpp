@@ -252,7 +252,7 @@ TEST_CASE_FIXTURE(Theatre, "sign-ups on both sides of an upgrade give an address
                   m.orders,        m.payments,     m.declines, m.admission,     m.feed,
                   m.subscriptions, m.holds,        m.ledger,   m.organisations, m.productions,
                   m.vouchers,      m.invoices,     m.audience, m.identity,      m.leaders,
-                  m.mail_limits,   m.rules};
+                  m.mail_limits,   m.venues,       m.rules};
     CHECK_FALSE(run(open_account({racing, ada, patience_ms}, name, by_id)));
     CHECK(run(market.accounts.account_of(by_id.user))->state.closed);
     CHECK(run(find_account(as(ada), name)).value().state.user == by_address.user);

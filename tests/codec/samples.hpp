@@ -401,6 +401,7 @@ inline CommandSamples<Order> command_samples(const Order*) {
        Order::RecordReceipt{
            sample_payment, {Tender::transfer, sample_seller}, {500}, PaymentMode::test}},
       {"order_record_payback", Order::RecordPayback{sample_refund.id, sample_seller}},
+      {"order_leave_challenge", Order::LeaveChallenge{{"bob"}, PaymentId::mint(1'000, 2, 3)}},
       {"order_move_deadline", Order::MoveDeadline{sample_deadline}},
       {"order_set_answers", Order::SetAnswers{sample_answers}},
   };

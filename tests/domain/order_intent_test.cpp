@@ -115,6 +115,29 @@ TEST_CASE_FIXTURE(Story,
   CHECK(first().code == "card_declined");
 }
 
+TEST_CASE_FIXTURE(Story, "a buyer who leaves a challenge can pay once its intent is cancelled") {
+  confirm_as(Reported::requires_action);
+  when(Order::LeaveChallenge{{"stranger"}, payment(1)}).then_rejected(Rejection::not_owner);
+  CHECK(run(Order::LeaveChallenge{bob, payment(1)}) == Calls{Endpoint::cancel_intent});
+  when(Order::LeaveChallenge{bob, payment(1)}).then_nothing();
+  when(Order::StartPayment{payment(2), bob, "pm_2"}).then_rejected(Rejection::payment_in_flight);
+  SUBCASE("the gateway cancels it") {
+    intent_is(Reported::cancelled);
+    run(Order::StartPayment{payment(2), bob, "pm_2"});
+    CHECK(order.status == Order::Status::awaiting_payment);
+  }
+  SUBCASE("it has succeeded meanwhile") {
+    intent_is(Reported::succeeded);
+    when(Order::StartPayment{payment(2), bob, "pm_2"}).then_rejected(Rejection::order_complete);
+  }
+}
+
+TEST_CASE_FIXTURE(Story, "a challenge that alone keeps the order cannot be left") {
+  confirm_as(Reported::requires_action);
+  now = order.deadline;
+  when(Order::LeaveChallenge{bob, payment(1)}).then_rejected(Rejection::payment_in_flight);
+}
+
 TEST_CASE_FIXTURE(Story,
                   "money that arrives after the buyer cancelled goes back with its transfer") {
   confirm_as(Reported::requires_action);

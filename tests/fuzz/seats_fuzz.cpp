@@ -6,11 +6,14 @@
 #include <string>
 
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/shows/seating/plan_changes.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
+#include "actors/market/venues/venue_service.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/shows/json_tree.hpp"
 #include "http/requests/shows/seat_import.hpp"
 #include "http/requests/shows/show_form.hpp"
+#include "http/requests/sites.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace seats_fuzz {
@@ -52,12 +55,23 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     rules.aisles.is_all = size % 2 == 0;
     check_import(http::import_csv(*text, rules));
     check_import(http::import_pretix(*text, rules));
+    rules.is_drawn = true;
+    auto drawn = http::import_pretix(*text, rules);
+    if (drawn) {
+      drawn->plan.places = former_places(SeatPlan{}, drawn->plan);
+      demand(std::ranges::count(drawn->plan.places, no_seat) == std::ssize(drawn->plan.seats));
+      drawn->plan.places.clear();
+    }
+    check_import(drawn);
   }
   check_json(bytes);
   if (const auto aisles = http::read_aisle_choice(bytes))
     demand(aisles->gaps.size() <= http::AisleChoice::listed_max &&
            std::is_sorted(aisles->gaps.begin(), aisles->gaps.end()));
   if (const auto plan = decode_plan(bytes)) demand(encode_plan(*plan) == bytes);
+  if (const auto hall = decode_hall(bytes)) demand(encode_hall(*hall) == bytes);
+  if (const auto site = http::origin_of_site(bytes))
+    demand(http::origin_of_site(*site) == site && site->find_first_of(" ;,'*\r\n") == site->npos);
   const auto body = http::parse_json(bytes);
   if (!body) return 0;
   if (const auto form = http::read_show_form(body->root(), nullptr, {})) {

@@ -1,6 +1,7 @@
 // The stored bytes of codes, invoicers and messages never change.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/shows/venue.hpp"
 #include "actors/market/domain/shows/voucher.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
@@ -39,10 +40,23 @@ void check_documents(std::set<std::string>& read) {
   check_golden_state<Invoicer>(folder, "invoicer", {details, series, {}, {document}}, read);
 }
 
+void check_halls(std::set<std::string>& read) {
+  const Venue::State venue{{{HallId{order.bytes()}, "Barn", 80, ShopFileId{order.bytes()}}},
+                           {"https://theatre.example"}};
+  check_golden_event<Venue>(folder, "venue_changed", Venue::Changed{venue}, read);
+  check_golden_state<Venue>(folder, "venue", venue, read);
+  const Show::Lineage lineage{"root", 90};
+  check_golden_event<Show>(folder, "plan_changed", Show::PlanAdopted{{{"A", 8, {}}}, {}, lineage},
+                           read);
+  check_golden_event<Voucher>(folder, "sibling_added",
+                              Voucher::Defined{seller, "A", {}, 6, ShowId{order.bytes()}}, read);
+}
+
 TEST_CASE("codes and documents and messages match their golden files") {
   std::set<std::string> read;
   check_vouchers(read);
   check_documents(read);
+  check_halls(read);
   const ShowMessage message{MessageId{order.bytes()}, "Parking", "Closed", 1};
   check_golden_event<Show>(folder, "announced", Show::Announced{message}, read);
   const StoredPicture picture{"0a1b", ShowId{order.bytes()}, true, 7};

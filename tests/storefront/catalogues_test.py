@@ -63,7 +63,8 @@ class Catalogues(unittest.TestCase):
         self.assertEqual({path.stem for path in CATALOGUES} | {"en"}, pages)
 
     def test_every_message_is_translated_with_its_arguments(self):
-        used = first_arguments("say|line", "actors/market/mail", "actors/market/invoices")
+        used = first_arguments("say|line", "actors/market/mail", "actors/market/invoices",
+                               "actors/market/language")
         for path, messages in zip(CATALOGUES, self.each("messages")):
             name = path.relative_to(ROOT)
             self.assertFalse(used - set(messages), f"{name} has no translation of these messages")

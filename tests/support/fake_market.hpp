@@ -461,6 +461,7 @@ class FakeMarket final : public IdSource,
                  real_.identity,
                  real_.leaders,
                  real_.mail_limits,
+                 real_.venues,
                  real_.rules};
 };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/sealing.hpp"
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -16,6 +18,10 @@ constexpr std::size_t checks_at_once = 200;
 
 Task<Seen<Voucher>> tell(const Invocation& call, const VoucherId& id, Voucher::Command command) {
   return call.market.vouchers.ask(id, std::move(command), call.ask_options());
+}
+
+VoucherId sibling_of(const VoucherId& first, const Voucher::Scope& scope) {
+  return id_from_hash<VoucherId>(first.hex(), scope.hex());
 }
 
 bool was_placed_by(const Order::State& order, const OrderId& attempt) {
@@ -56,9 +62,50 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
   const VoucherId id = voucher_named(seen.state->seller, text);
   const auto found = co_await attempt(call.market.vouchers.get(id, call.deadline()));
   if (!found && !is(found.error(), Rejection::not_found)) co_return tl::unexpected{found.error()};
-  if (!found || !found->state->terms.is_for(show, *seen.state))
-    co_return rejected_as(Rejection::unknown_code);
-  co_return FoundCode{id, found->state, seen.state};
+  if (!found) co_return rejected_as(Rejection::unknown_code);
+  std::vector<Voucher::Scope> scopes(1, show);
+  if (const auto& origin = seen.state->origin) scopes.emplace_back(origin->production.bytes());
+  scopes.emplace_back();
+  Answered<FoundCode> best = rejected_as(Rejection::unknown_code);
+  for (const Voucher::Scope& scope : scopes) {
+    FoundCode code{id, found->state, seen.state};
+    if (found->state->has_sibling(scope)) {
+      code.id = code_uses::sibling_of(id, scope);
+      const auto sibling = co_await attempt(call.market.vouchers.get(code.id, call.deadline()));
+      if (!sibling && is(sibling.error(), Rejection::not_found)) continue;
+      if (!sibling) co_return tl::unexpected{sibling.error()};
+      code.voucher = sibling->state;
+    }
+    const Voucher::Terms& terms = code.voucher->terms;
+    if (terms.scope() != scope || !terms.is_for(show, *seen.state)) continue;
+    if (terms.why_not_valid(call.market.now()).empty()) co_return code;
+    if (!best) best = std::move(code);
+  }
+  co_return best;
+}
+
+Task<VoucherRow> create_code(Invocation call, Voucher::Create wanted) {
+  VoucherId id = voucher_named(wanted.seller, wanted.text);
+  auto created = co_await attempt(code_uses::tell(call, id, wanted));
+  if (!created && is(created.error(), Rejection::code_exists) && all_nodes_read_release_0_5()) {
+    const Voucher::AddSibling add{wanted.terms.scope()};
+    co_await code_uses::tell(call, id, add);
+    id = code_uses::sibling_of(id, add.scope);
+    created = co_await attempt(code_uses::tell(call, id, wanted));
+  }
+  if (!created) co_return tl::unexpected{created.error()};
+  co_return VoucherRow{id, created->version, *created->state};
+}
+
+Task<Seen<Voucher>> edit_code(Invocation call, VoucherRow known, Voucher::Terms terms) {
+  const Voucher::State& voucher = known.state;
+  if (terms.scope() != voucher.terms.scope() &&
+      known.id != voucher_named(voucher.seller, voucher.text))
+    co_return rejected_as(Rejection::invalid_code,
+                          phrase("You have this code more than once, so this one must keep its "
+                                 "show. Add the code again for the other show"));
+  const Voucher::Edit edit{voucher.seller, std::move(terms)};
+  co_return co_await code_uses::tell(call, known.id, edit);
 }
 
 Task<Seen<Allocator>> hold_with_code(Invocation call, ShowId show, Allocator::Hold hold,

@@ -24,7 +24,13 @@ struct FoundCode {
   [[nodiscard]] Answered<void> check(TimeMs now) const;
 };
 
-// Rejected as unknown_code unless the show's seller has this code for this show.
+// Rejected as code_exists if the seller has this text for the same scope, with other terms.
+Task<VoucherRow> create_code(Invocation call, Voucher::Create wanted);
+// A sibling's id follows from its scope, so it cannot get another.
+Task<Seen<Voucher>> edit_code(Invocation call, VoucherRow known, Voucher::Terms terms);
+
+// Rejected as unknown_code unless the show's seller has this code for this show. Among siblings
+// that are valid now, the one for the show comes first, and then the one for its production.
 Task<FoundCode> find_code(Invocation call, ShowId show, std::string text);
 
 // Reserves a use if the voucher has a limit, and asks the allocator.

@@ -160,6 +160,7 @@ extern template struct Compiled<Subscription>;
 extern template struct Compiled<Ticket>;
 extern template struct Compiled<TicketKeys>;
 extern template struct Compiled<Treasury>;
+extern template struct Compiled<Venue>;
 extern template struct Compiled<Voucher>;
 extern template struct Compiled<Waiter>;
 extern template struct Compiled<WaitingRoom>;

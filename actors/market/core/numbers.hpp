@@ -126,6 +126,7 @@ enum class RecordType : std::uint16_t {
   order_answers_set = 245,
   order_new_invoice_requested = 246,
   invoicer_bank_set = 247,
+  venue_changed = 248,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -198,6 +199,7 @@ using ShopStreams = StreamTable<
               RecordType::organisation_addresses_erased, RecordType::organisation_key_added,
               RecordType::organisation_key_revoked, RecordType::organisation_standing_changed,
               RecordType::organisation_requirement_set>,
+    StreamRow<struct Venue, Id<struct VenueTag>, 'V', RecordType::venue_changed>,
     StreamRow<struct Waiter, Id<struct WaiterTag>, 'n', RecordType::waiter_joined,
               RecordType::waiter_ended>,
     StreamRow<struct SaleProgress, Id<struct SaleProgressTag>, 'g',

@@ -89,12 +89,16 @@ Task<IdentityService::Shared> IdentityService::change(Invocation call,
 Task<IdentityService::Shared> IdentityService::set_file(Invocation call, ShopPart part,
                                                         std::string bytes) {
   ShopIdentity::SetFile set{part, std::nullopt};
-  if (!bytes.empty()) {
-    set.id = id_from_hash<ShopFileId>(name_of(part), bytes);
-    const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
-    co_await identity_steps::asking<ShopFile>(door_, *set.id, store, call.ask_options());
-  }
+  if (!bytes.empty()) set.id = co_await store_file(call, part, std::move(bytes));
   co_return co_await change(call, set);
+}
+
+Task<ShopFileId> IdentityService::store_file(Invocation call, ShopPart part,
+                                             std::string bytes) const {
+  const auto id = id_from_hash<ShopFileId>(name_of(part), bytes);
+  const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
+  co_await identity_steps::asking<ShopFile>(door_, id, store, call.ask_options());
+  co_return id;
 }
 
 Task<Seen<ShopFile>> IdentityService::get_file(ShopFileId id, TimeMs deadline) const {

@@ -28,6 +28,7 @@ class IdentityService {
   Task<Shared> change(Invocation call, ShopIdentity::Command command);
   // Empty bytes remove the part.
   Task<Shared> set_file(Invocation call, ShopPart part, std::string bytes);
+  Task<ShopFileId> store_file(Invocation call, ShopPart part, std::string bytes) const;
   Task<Seen<ShopFile>> get_file(ShopFileId id, TimeMs deadline) const;
 
  private:

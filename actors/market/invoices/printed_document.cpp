@@ -36,6 +36,20 @@ std::string line_text(const std::string& stored, const Language& language) {
   return language.text_of(line).value_or(stored);
 }
 
+// A document stores its show as "Title, Mon 14 Jun 2027, 19:30 (Europe/Berlin), Place".
+std::string supply_in(const std::string& stored, const Language& language) {
+  constexpr std::size_t time_size = std::string_view{"Mon 14 Jun 2027, 19:30"}.size();
+  if (language.tag().empty()) return stored;
+  for (auto zone = stored.find(" (", time_size); zone != std::string::npos;
+       zone = stored.find(" (", zone + 1)) {
+    const auto time = wall_clock_in(std::string_view{stored}.substr(zone - time_size, time_size));
+    if (const auto end = stored.find(')', zone); time && end != std::string::npos)
+      return stored.substr(0, zone - time_size) + language.time(*time, "UTC") +
+             stored.substr(end + 1);
+  }
+  return stored;
+}
+
 std::string payment_text(const Document& document, const Language& language) {
   std::string way = language.say("online");
   if (document.tender) way = language.say("at the card terminal");
@@ -89,7 +103,7 @@ PrintedDocument printed(const Document& document, const Currency& currency,
                             say("Invoice {text}", document.corrects));
   page.facts.emplace_back(
       say("Order"), document.due ? OrderNumber::of(document.order).text() : document.order.hex());
-  page.facts.emplace_back(say("Admission to"), document.supply);
+  page.facts.emplace_back(say("Admission to"), supply_in(document.supply, language));
   if (document.is_invoice() && document.due) add_how_to_pay(document, *document.due, page);
   if (document.is_invoice() && !document.due)
     page.facts.emplace_back(say("Paid"), payment_text(document, language));

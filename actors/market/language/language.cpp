@@ -1,9 +1,11 @@
 #include "actors/market/language/language.hpp"
 
 #include <unicode/datefmt.h>
+#include <unicode/dtptngen.h>
 #include <unicode/msgfmt.h>
 #include <unicode/numberformatter.h>
 #include <unicode/timezone.h>
+#include <unicode/tznames.h>
 
 #include <memory>
 #include <vector>
@@ -26,6 +28,34 @@ icu::Locale locale_of(const std::string& tag) {
 std::string utf8(const icu::UnicodeString& text) {
   std::string bytes;
   return text.toUTF8String(bytes);
+}
+
+bool counts_twelve_hours(const std::string& tag) {
+  UErrorCode status = U_ZERO_ERROR;
+  const std::unique_ptr<icu::DateTimePatternGenerator> patterns{
+      icu::DateTimePatternGenerator::createInstance(locale_of(tag), status)};
+  return U_SUCCESS(status) && patterns->getDefaultHourCycle(status) == UDAT_HOUR_CYCLE_12;
+}
+
+// nullopt if the message has no time, or the region has a clock with 24 hours.
+std::optional<std::string> with_twelve_hours(const Phrase& message, const std::string& tag) {
+  constexpr std::string_view time_id = "{0} {1} {2} {3}, {4} ({5})";
+  if (message.bytes().find(time_id) == std::string::npos || !counts_twelve_hours(tag))
+    return std::nullopt;
+  return message.text([time_id](std::string_view id) {
+    return id == time_id ? std::string_view{"{0} {1} {2} {3}, {6} ({5})"} : id;
+  });
+}
+
+// Empty for a zone such as UTC.
+std::string city_of(std::string_view zone, const std::string& tag) {
+  UErrorCode status = U_ZERO_ERROR;
+  const std::unique_ptr<icu::TimeZoneNames> names{
+      icu::TimeZoneNames::createInstance(locale_of(tag), status)};
+  if (U_FAILURE(status) || zone.find('/') == std::string_view::npos || zone.starts_with("Etc/"))
+    return {};
+  icu::UnicodeString city;
+  return utf8(names->getExemplarLocationName(icu::UnicodeString::fromUTF8(zone), city));
 }
 
 }  // namespace
@@ -84,7 +114,8 @@ std::optional<std::string> Language::text_of(const Phrase& message) const {
 }
 
 std::optional<std::string> Language::error(std::string_view code, const Phrase& message) const {
-  if (!catalogue_) return std::nullopt;
+  if (!catalogue_)
+    return has_local_formats() ? languages::with_twelve_hours(message, tag_) : std::nullopt;
   if (auto exact = text_of(message)) return exact;
   if (const auto found = catalogue_->codes.find(code); found != catalogue_->codes.end())
     return found->second;
@@ -120,17 +151,27 @@ std::string Language::formatted(const char16_t* skeleton, TimeMs time,
 }
 
 std::string Language::date(TimeMs time, std::string_view zone) const {
-  return catalogue_ ? formatted(u"yMMdd", time, zone) : local_date_text(time, zone);
+  if (!has_local_formats()) return local_date_text(time, zone);
+  return formatted(catalogue_ ? u"yMMdd" : u"yMMMd", time, zone);
 }
 
 std::string Language::time(TimeMs time, std::string_view zone) const {
-  if (catalogue_) return formatted(u"yMMMEdjm", time, zone);
+  if (has_local_formats()) return formatted(u"yMMMEdjm", time, zone);
   const std::string text = readable_time(time, zone);
   return text.substr(0, text.find(" ("));
 }
 
 std::string Language::time_with_zone(TimeMs time, std::string_view zone) const {
-  return this->time(time, zone) + " (" + std::string{is_time_zone(zone) ? zone : "UTC"} + ')';
+  const bool is_known = is_time_zone(zone);
+  std::string name{is_known ? zone : "UTC"};
+  if (const std::string city = is_known && !tag_.empty() ? languages::city_of(zone, tag_) : "";
+      !city.empty())
+    name = say("{text} time", {{"text", city}});
+  return this->time(time, zone) + " (" + name + ')';
+}
+
+std::string Language::time_at_venue(TimeMs time, std::string_view zone) const {
+  return tag_.empty() ? time_with_zone(time, zone) : this->time(time, zone);
 }
 
 }  // namespace usher

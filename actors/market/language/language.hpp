@@ -37,7 +37,7 @@ class Language {
   // nullopt if the catalogue lacks a part of the phrase.
   [[nodiscard]] std::optional<std::string> text_of(const Phrase& message) const;
   // The text of an error, wholly in this language: that of its phrase, or else the sentence for its
-  // code, or else a general one. nullopt if the language is English.
+  // code, or else a general one. nullopt if the English text fits the reader.
   [[nodiscard]] std::optional<std::string> error(std::string_view code,
                                                  const Phrase& message) const;
 
@@ -45,9 +45,16 @@ class Language {
   [[nodiscard]] std::string country(const std::string& code) const;
   [[nodiscard]] std::string date(TimeMs time, std::string_view zone) const;
   [[nodiscard]] std::string time(TimeMs time, std::string_view zone) const;
+  // For a deadline, which the reader may meet from anywhere: "… (Berlin time)".
   [[nodiscard]] std::string time_with_zone(TimeMs time, std::string_view zone) const;
+  // For what happens at the venue. Only the default language names the zone.
+  [[nodiscard]] std::string time_at_venue(TimeMs time, std::string_view zone) const;
 
  private:
+  // English without a region has formats of its own.
+  [[nodiscard]] bool has_local_formats() const {
+    return catalogue_ != nullptr || tag_.find('-') != std::string::npos;
+  }
   [[nodiscard]] std::string formatted(const char16_t* skeleton, TimeMs time,
                                       std::string_view zone) const;
 

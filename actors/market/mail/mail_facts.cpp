@@ -77,12 +77,22 @@ void add_extras_and_terms(const Order::State& order, OrderNow& now) {
       now.extras.emplace_back(line.category, 0);
     ++now.extras.back().second;
   }
+  now.has_invoice = order.show->tax_rate && !order.resale && !order.is_free();
   const PayLater* terms = order.pay_later();
-  if (!terms) return;
+  if (!terms || order.status == Order::Status::complete) return;
   now.pay_by = order.deadline;
   now.due = amount_due(order);
   now.bank = terms->bank;
   now.has_invoice = terms->wants_invoice && order.show->tax_rate;
+}
+
+std::vector<std::string> seats_of(const Order::State& order, const Language& language) {
+  std::vector<std::string> seats;
+  if (!order.show) return seats;
+  for (const OrderedSeat& seat : order.show->tickets())
+    if (!seat.number.empty() && !order.find_return(seat.ticket) && !order.find_resale(seat.ticket))
+      seats.push_back(seat_text({0, 0, seat.section, seat.row, seat.number}, language));
+  return seats;
 }
 
 OrderNow order_now(const Order::State& order) {
@@ -141,6 +151,8 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
     if (read) order = read->state;
   }
   if (order) facts.order = order_now(*order);
+  if (order && (request.kind == MailKind::confirmation || asks_to_pay(request.kind)))
+    facts.order.seats = seats_of(*order, language);
   auto show_id = show_of_mail(request.kind, *about, order.get());
   if (request.kind == MailKind::gift) {
     const auto offered = co_await attempt(tickets_of_gift(call, GiftId{about->bytes()}));

@@ -41,7 +41,7 @@ class OrderLetter : Letter {
 
  private:
   [[nodiscard]] std::string occasion_lines(const Occasion& show) const {
-    const auto at = [&](TimeMs time) { return language_.time_with_zone(time, show.time_zone); };
+    const auto at = [&](TimeMs time) { return language_.time_at_venue(time, show.time_zone); };
     std::string text = line("When: {text}", at(show.starts_at));
     if (show.doors_at) text += line("Doors: {text}", at(*show.doors_at));
     if (show.ends_at) text += line("Ends: {text}", at(*show.ends_at));
@@ -211,6 +211,12 @@ class OrderLetter : Letter {
     return id ? line("The order number is {text}.", OrderNumber::of(*id).text()) : "";
   }
 
+  [[nodiscard]] std::string seat_lines() const {
+    std::string text;
+    for (const std::string& seat : details_.order.seats) text += "- " + one_line(seat) + '\n';
+    return text.empty() ? text : line("Your seats:") + text;
+  }
+
   [[nodiscard]] std::string extra_lines() const {
     std::string text;
     for (const auto& [name, quantity] : details_.order.extras)
@@ -236,7 +242,7 @@ class OrderLetter : Letter {
                         : say("Your reservation: {title}"),
             line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
                  "for you, total {amount}.") +
-                extra_lines() + number_line() +
+                seat_lines() + extra_lines() + number_line() +
                 (details_.order.due < request_.amount
                      ? line("A part has arrived, and {text} is still due.", details_.due)
                      : "") +
@@ -506,12 +512,16 @@ MailText OrderLetter::text() const {
       return {say("{count, plural, one {Your ticket} other {Your tickets}}: {title}"),
               line("Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
                    "\"{name}\", total {amount}.") +
-                  extra_lines() + number_line() +
+                  seat_lines() + extra_lines() + number_line() +
                   (details_.order.has_new_codes
                        ? line("The address of this order was corrected, so the codes and links in "
                               "earlier mail no longer work.")
                        : "") +
-                  attachment() + order_link()};
+                  attachment() +
+                  (details_.order.has_invoice && !details_.is_at_counter
+                       ? line("The link also has your invoice.")
+                       : "") +
+                  order_link()};
     case MailKind::sale:
       return {say("Sold: {title}"),
               line("You sold {count, plural, one {# ticket} other {# tickets}} for \"{name}\" at "

@@ -43,11 +43,12 @@ struct OrderNow {
   bool repays_reseller = false;  // it is a resale, whose price is refunded to the reseller's card
   Money resale_fee = {};
   std::vector<std::pair<std::string, std::uint64_t>> extras = {};  // with their quantities
+  std::vector<std::string> seats = {};  // that it still has, in the recipient's language
+  bool has_invoice = false;
   // Of an order that is paid later.
   TimeMs pay_by = 0;
   Money due = {};  // by transfer
   std::optional<BankAccount> bank = {};
-  bool has_invoice = false;
 };
 
 struct MailDetails {

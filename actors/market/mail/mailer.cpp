@@ -14,6 +14,7 @@
 #include "actors/market/mail/mail_limits.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/recipient.hpp"
+#include "actors/market/shows/calendar.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
 #include "base/text.hpp"
@@ -378,6 +379,9 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     if (facts.show->is_taken_down) details.occasion->title = request.title;
   }
   const MailText text = mail_text(request, details);
+  std::string calendar;
+  if (facts.show && details.has_pdf && !facts.show->is_taken_down)
+    calendar = calendar_of(*facts.show, options_.public_url + "/shows/" + details.show_id, {});
   const ShopIdentity::Details& shop = brand.identity.details;
   return {.id = mail.id.hex(),
           .from = options_.from,
@@ -388,7 +392,8 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
           .from_name = options_.from_name.empty() ? shop.name : options_.from_name,
           .reply_to =
               options_.reply_to.empty() ? smtp_address(shop.email).value_or("") : options_.reply_to,
-          .html = html_mail(text, details, brand)};
+          .html = html_mail(text, details, brand),
+          .calendar = std::move(calendar)};
 }
 
 Task<std::optional<MailError>> Mailer::deliver(MailMessage message) {

@@ -146,7 +146,12 @@ std::string to_mime(const MailMessage& message) {
   out += "\r\n--" + boundary + "\r\n";
   header("Content-Type", "application/pdf");
   header("Content-Disposition", "attachment; filename=\"tickets.pdf\"");
-  return out + mime::base64_body(message.pdf) + "--" + boundary + "--\r\n";
+  out += mime::base64_body(message.pdf) + "--" + boundary;
+  if (message.calendar.empty()) return out + "--\r\n";
+  out += "\r\n";
+  header("Content-Type", "text/calendar; charset=utf-8");
+  header("Content-Disposition", "attachment; filename=\"show.ics\"");
+  return out + mime::base64_body(message.calendar) + "--" + boundary + "--\r\n";
 }
 
 }  // namespace usher

@@ -21,6 +21,7 @@ struct MailMessage {
   std::string from_name = {};  // any UTF-8; may be empty
   std::string reply_to = {};   // like `from`; may be empty
   std::string html = {};
+  std::string calendar = {};  // an iCalendar file, which needs `pdf`
 };
 
 [[nodiscard]] std::string to_mime(const MailMessage& message);

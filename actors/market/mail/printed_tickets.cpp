@@ -2,6 +2,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/entry.hpp"
+#include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -56,16 +57,15 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
     const Occasion& occasion = show->occasion;
     page.title = occasion.title;
     seller = show->organizer;
-    std::string when = language.time_with_zone(occasion.starts_at, occasion.time_zone);
+    std::string when = language.time_at_venue(occasion.starts_at, occasion.time_zone);
     if (occasion.ends_at)
-      when +=
-          '\n' +
-          language.say("until {text}",
-                       {{"text", language.time_with_zone(*occasion.ends_at, occasion.time_zone)}});
+      when += '\n' + language.say(
+                         "until {text}",
+                         {{"text", language.time_at_venue(*occasion.ends_at, occasion.time_zone)}});
     page.facts.push_back({language.say("When"), std::move(when)});
     if (occasion.doors_at)
       page.facts.push_back(
-          {language.say("Doors"), language.time_with_zone(*occasion.doors_at, occasion.time_zone)});
+          {language.say("Doors"), language.time_at_venue(*occasion.doors_at, occasion.time_zone)});
     add_rule_of_entry(page, ticket, *show, language);
     page.facts.push_back({language.say("Venue"), occasion.place()});
     page.facts.push_back({language.say("Seat"), seat_text(ticket.seat, language)});
@@ -76,7 +76,10 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   page.facts.push_back({language.say("Price"), language.amount(paid, currency)});
   if (!seller.empty()) page.facts.push_back({language.say("Seller"), std::move(seller)});
   page.facts.push_back({language.say("Reference"), pass.reference});
-  page.facts.push_back({language.say("Ticket"), pass.id.hex()});
+  if (language.tag().empty())
+    page.facts.push_back({language.say("Ticket"), pass.id.hex()});
+  else if (!ticket.sale()->transferred)
+    page.facts.push_back({language.say("Order"), OrderNumber::of(pass.order).text()});
   return page;
 }
 

@@ -108,6 +108,8 @@ Task<Recipient> user_for(Invocation call, MailRequest request, std::optional<Ord
   const std::string email = order.state->contact.value_or(Contact{}).email;
   if (email.empty()) co_return rejected_as(Rejection::not_found);
   Recipient guest{email, {mailbox_name(email)}, {}, {}, order.state->guest.as_optional()};
+  if (const CounterSale* sale = order.state->counter())
+    guest.account.language = sale->language.as_optional();
   if (!guest.guest) co_return guest;
   co_return co_await with_guest_page(call, guest, {*id, guest.guest->link_at});
 }

@@ -146,9 +146,37 @@ Task<Seen<Order>> CafOrders::ask_until(OrderId id, Order::Command command,
       });
 }
 
+Task<Seen<Order>> CafOrders::pay(OrderId id, Order::StartPayment start, AskOptions options) {
+  const KeptDeadline deadline{options.deadline, now()};
+  auto paid = co_await attempt(pay_now(id, start, options));
+  if (paid || !is(paid.error(), Rejection::payment_in_flight) || !all_nodes_read_release_0_5())
+    co_return paid;
+  co_await make_way_for(id, start, deadline.seen_at(now()));
+  options.deadline = deadline.seen_at(now());
+  co_return co_await pay_now(id, std::move(start), options);
+}
+
+// The same token again is a second click, which must not end its own challenge.
+Task<> CafOrders::make_way_for(OrderId id, Order::StartPayment start, TimeMs deadline) {
+  const KeptDeadline kept{deadline, now()};
+  const auto order = co_await get(id, deadline);
+  if (order.state->status != Order::Status::awaiting_payment) co_return {};
+  const Order::Payment& earlier = order.state->payments.back();
+  if (earlier.token == start.token ||
+      (!earlier.is_challenged() && earlier.intent.phase != Intent::Phase::cancelling))
+    co_return rejected_as(Rejection::payment_in_flight);
+  const auto permit = market_.leaders.permit_to_wait();
+  const auto awaited = permit ? std::optional{earlier.id} : std::nullopt;
+  const Order::Command leave = Order::LeaveChallenge{start.payer, earlier.id};
+  const AskOptions options{kept.seen_at(now()), std::nullopt};
+  const auto left = co_await ask_until(id, leave, awaited, options);
+  if (!PaymentSettled{earlier.id}.holds(left)) co_return tl::unexpected(not_awaited());
+  co_return {};
+}
+
 // Who waits has a place among the requests in flight all the time, and the gateway may be slow for
 // thousands. So only some wait: the others' payments go their way as well, and are looked at again.
-Task<Seen<Order>> CafOrders::pay(OrderId id, Order::StartPayment start, AskOptions options) {
+Task<Seen<Order>> CafOrders::pay_now(OrderId id, Order::StartPayment start, AskOptions options) {
   const KeptDeadline deadline{options.deadline, now()};
   const PaymentId payment = start.payment;
   auto complete = co_await payments_.add_terms(id, std::move(start), options.deadline);

@@ -28,6 +28,9 @@ class CafOrders final : public OrderService {
 
  private:
   [[nodiscard]] TimeMs now() const { return door_.runtime().clock.now_ms(); }
+  Task<Seen<Order>> pay_now(OrderId id, Order::StartPayment start, AskOptions options);
+  // Answers when the payment that stands in the way of `start` has an outcome.
+  Task<> make_way_for(OrderId id, Order::StartPayment start, TimeMs deadline);
   // Answers when their tickets have heard that these orders have ended, or have failed to.
   Task<std::size_t> tell_tickets(const std::vector<OrderRow>& orders) const;
   [[nodiscard]] Callback<Seen<Order>> with_ticket(OrderId id, TimeMs deadline,

@@ -27,7 +27,7 @@ class OrderService {
   // Starts a payment and waits for its definite outcome: the order complete, or payment_declined;
   // Failure::unknown when the deadline comes first (the order stays awaiting payment), and at once
   // while too many wait already. Also succeeds when the payment needs a challenge
-  // (Order::Payment::is_challenged).
+  // (Order::Payment::is_challenged). The challenge of an earlier payment is ended first.
   virtual Task<Seen<Order>> pay(OrderId id, Order::StartPayment payment, AskOptions options) = 0;
 
   virtual Task<Seen<Order>> get(OrderId id, TimeMs deadline) = 0;

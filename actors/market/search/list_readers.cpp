@@ -44,6 +44,7 @@ struct ListReaders::Shared {
   std::atomic<FeedSeq> last_run_at{0};          // the feed's end when the last IndexRun began
   std::atomic<std::uint64_t> last_holdings{0};  // likewise: a departed shard frees its entries
   std::atomic<bool> is_indexing{false};         // an IndexRun exists
+  std::atomic<bool> has_run{false};             // one has ended
 };
 
 // Indexes up to the journal's present end as a chain of short jobs, so that shutdown never waits
@@ -54,7 +55,10 @@ class ListReaders::IndexRun : public std::enable_shared_from_this<IndexRun> {
       : shared_(std::move(shared)), queue_(std::move(queue)) {
     aim_at_end();
   }
-  ~IndexRun() { shared_->is_indexing = false; }
+  ~IndexRun() {
+    shared_->has_run = true;
+    shared_->is_indexing = false;
+  }
   IndexRun(const IndexRun&) = delete;
   IndexRun& operator=(const IndexRun&) = delete;
 
@@ -138,6 +142,8 @@ std::optional<std::vector<search::SortKey>> ListReaders::find_shows(const search
   if (!keys) ++shared_->gauges.search_scans;
   return keys;
 }
+
+bool ListReaders::is_loading_index() const { return shared_->is_indexing && !shared_->has_run; }
 
 void ListReaders::update_index() const {
   if (shared_->is_batch_due() && !shared_->is_indexing.exchange(true))

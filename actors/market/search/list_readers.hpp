@@ -45,6 +45,8 @@ class ListReaders {
   [[nodiscard]] std::optional<std::vector<search::SortKey>> find_shows(const search::Query& query,
                                                                        const search::Window& window,
                                                                        const ShardScan& scan) const;
+  // Until this ends, a look-up waits for the whole index.
+  [[nodiscard]] bool is_loading_index() const;
 
   // Call at start-up and after each commit. Does not block.
   void update_index() const;

@@ -22,8 +22,10 @@ bool index_stored_show(const Journal& journal, ShardNumber shard, const ShowId& 
   const Show::State& show = *stored->state;
   const SortKey key{
       ByteWriter{}.sorted_i64(0).raw(show_row_key(id, show.details.starts_at)).take()};
+  std::string text = show.details.searchable_text();
+  if (show.details.lasts_days()) text.append(" ").append(long_show_word);
   if (show.is_listed())
-    shows.put(key, show.details.searchable_text());
+    shows.put(key, text);
   else
     shows.erase(key.by(SortBy::id));
   return true;

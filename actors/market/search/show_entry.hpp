@@ -4,12 +4,16 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/search/title_index.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher::search {
+
+// The entry of a show that lasts days has this word too.
+inline constexpr std::string_view long_show_word = "~~~";
 
 [[nodiscard]] std::string show_row_key(const ShowId& id, TimeMs starts_at);
 [[nodiscard]] ShowId show_id_of(const SortKey& key);

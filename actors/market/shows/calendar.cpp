@@ -36,24 +36,24 @@ void add_calendar_line(std::string& out, std::string_view line) {
 
 }  // namespace
 
-std::string calendar_of(const ShowId& id, const Show::State& show, std::string_view url,
+std::string calendar_of(const ShowSummary& show, std::string_view url,
                         std::string_view description) {
   std::string out =
       "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Usher//Shows//EN\r\nBEGIN:VEVENT\r\n";
   const auto add = [&out](std::string name, std::string_view value) {
     if (!value.empty()) add_calendar_line(out, name.append(":").append(value));
   };
-  add("UID", "usher-show-" + id.hex());
+  add("UID", "usher-show-" + show.id.hex());
   add("SEQUENCE", std::to_string(show.version));
   add("DTSTAMP", calendar_time(show.changed_at));
-  add("DTSTART", calendar_time(show.details.starts_at));
-  const Occasion occasion = show.details.occasion();
+  const Occasion& occasion = show.occasion;
+  add("DTSTART", calendar_time(occasion.starts_at));
   add("DTEND", calendar_time(occasion.end()));
-  add("SUMMARY", calendar_text(show.details.title));
+  add("SUMMARY", calendar_text(occasion.title));
   add("LOCATION", calendar_text(occasion.place()));
   add("DESCRIPTION", calendar_text(description));
   add("URL", url);
-  add("STATUS", show.stage == Show::Stage::cancelled ? "CANCELLED" : "CONFIRMED");
+  add("STATUS", show.is_cancelled ? "CANCELLED" : "CONFIRMED");
   return out + "END:VEVENT\r\nEND:VCALENDAR\r\n";
 }
 

@@ -4,12 +4,12 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
 
 // `url` is the show's page, or empty. `description` is plain text.
-[[nodiscard]] std::string calendar_of(const ShowId& id, const Show::State& show,
-                                      std::string_view url, std::string_view description);
+[[nodiscard]] std::string calendar_of(const ShowSummary& show, std::string_view url,
+                                      std::string_view description);
 
 }  // namespace usher

@@ -116,6 +116,13 @@ std::string readable_time(TimeMs time, std::string_view zone) {
          std::string{rules ? zone : "UTC"} + ')';
 }
 
+std::optional<TimeMs> wall_clock_in(std::string_view text) {
+  local_times::Instant time;
+  if (!cctz::parse("%a %d %b %Y, %H:%M", std::string{text}, cctz::utc_time_zone(), &time))
+    return std::nullopt;
+  return time.time_since_epoch().count() * 1000;
+}
+
 Phrase time_phrase(TimeMs time, std::string_view zone) {
   static const std::array weekdays{phrase("Mon"), phrase("Tue"), phrase("Wed"), phrase("Thu"),
                                    phrase("Fri"), phrase("Sat"), phrase("Sun")};
@@ -126,10 +133,12 @@ Phrase time_phrase(TimeMs time, std::string_view zone) {
   const cctz::time_zone rules = found.value_or(cctz::utc_time_zone());
   const auto instant = local_times::instant(time);
   const cctz::civil_day day{cctz::convert(instant, rules)};
+  std::string twelve_hours = cctz::format("%I:%M %p", instant, rules);
+  if (twelve_hours.starts_with('0')) twelve_hours.erase(0, 1);
   return phrase(
       "{0} {1} {2} {3}, {4} ({5})", weekdays.at(static_cast<std::size_t>(cctz::get_weekday(day))),
       cctz::format("%d", instant, rules), months.at(static_cast<std::size_t>(day.month() - 1)),
-      day.year(), cctz::format("%H:%M", instant, rules), found ? zone : "UTC");
+      day.year(), cctz::format("%H:%M", instant, rules), found ? zone : "UTC", twelve_hours);
 }
 
 }  // namespace usher

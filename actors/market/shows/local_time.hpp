@@ -31,7 +31,9 @@ namespace usher {
                                                  int days_later = 0);
 // "Mon 14 Jun 2027, 19:30 (Europe/Berlin)"
 [[nodiscard]] std::string readable_time(TimeMs time, std::string_view zone);
-// The same for a message.
+// Reads that back, without its zone, as a time in UTC.
+[[nodiscard]] std::optional<TimeMs> wall_clock_in(std::string_view text);
+// The same for a message. Its argument {6} is the time on a clock with twelve hours.
 [[nodiscard]] Phrase time_phrase(TimeMs time, std::string_view zone);
 
 }  // namespace usher

@@ -31,7 +31,7 @@ Task<Seen<Show>> copy_show(Invocation call, ShowId source_id, Show::State source
   if (bytes.empty() || !copy.state->plan.digest.empty() || copy.state->was_published)
     co_return copy;
   Show::StorePlanPiece head{source.seller, source.plan.digest, source.plan.groups, 0, 0, {},
-                            source.marks};
+                            source.marks,  source.plan.lineage};
   for (Show::SeatGroup& group : head.groups) group.price.reset();  // an edit may have replaced it
   co_return co_await store_plan(call, change_show, id, head, std::move(bytes));
 }

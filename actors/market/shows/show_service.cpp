@@ -30,12 +30,16 @@ RowQuery rows_in(View view, std::string prefix, Direction direction = Direction:
   return {static_cast<std::uint8_t>(view), std::move(prefix), {}, direction};
 }
 
-bool is_on_dates(const ShowSearch& wanted, const Show::Details& show) {
-  if (wanted.from_date.empty() && wanted.to_date.empty()) return true;
-  std::string date = offset_time_text(show.starts_at, show.time_zone);
-  date.resize(date.find('T'));
-  return date >= wanted.from_date && (wanted.to_date.empty() || date <= wanted.to_date);
+// Of a show that begins no later than `wanted.to`.
+bool is_in_period(const ShowSearch& wanted, const Show::Details& show) {
+  const TimeMs last = show.lasts_days() ? show.ends_at.value() - 1 : show.starts_at;
+  return last >= wanted.from &&
+         (wanted.from_date.empty() || local_date_text(last, show.time_zone) >= wanted.from_date) &&
+         (wanted.to_date.empty() ||
+          local_date_text(show.starts_at, show.time_zone) <= wanted.to_date);
 }
+
+std::string key_before(TimeMs start) { return ByteWriter{}.sorted_i64(start).take(); }
 
 struct Search {
   static constexpr QueryId id = QueryNumber::show_search;
@@ -49,12 +53,37 @@ struct Search {
   ListPlan plan(const ListReaders& node) const {
     return paged(node.queue_for(TicketSearch{{}, wanted.text, wanted.page}), wanted.page);
   }
+  // The shows that began before the period and last into it come first.
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const search::Query words{wanted.text};
-    if (!words.words().empty())
-      if (auto page = read_by_index(node, words, scan)) return *std::move(page);
-    RowQuery rows = rows_in(View::shows_by_start, {});
-    rows.after = ByteWriter{}.sorted_i64(wanted.from).take();
+    const auto cursor = from_hex(wanted.page.after.value_or(""));
+    if (!cursor) return Page<Item>{};
+    const std::string first = key_before(wanted.from);
+    Page<Item> found;
+    std::string after = std::max(*cursor, first);
+    const search::Query long_shows{wanted.text + ' ' + std::string{search::long_show_word}};
+    if (*cursor < first &&
+        (node.is_loading_index() || !add_by_index(node, long_shows, *cursor, scan, found, first))) {
+      found = {};
+      after = std::max(*cursor, key_before(wanted.from - ShowSearch::scanned_back_ms));
+    }
+    Page<Item> indexed = found;
+    const bool is_complete =
+        found.next || (!words.words().empty() && add_by_index(node, words, after, scan, indexed));
+    if (is_complete) found = std::move(indexed);
+    for (const Item& row : found.rows)
+      scan.add_entry(search::show_row_key(row.id, row.state.details.starts_at));
+    if (is_complete) return found;
+    return add_by_scan(node, words, after, scan, std::move(found));
+  }
+
+  Answered<Page<Item>> add_by_scan(const ListReaders& node, const search::Query& words,
+                                   const std::string& after, const ShardScan& scan,
+                                   Page<Item> found) const {
+    if (found.rows.size() == wanted.page.limit) return Page<Item>{found.rows, to_hex(after)};
+    PageRequest rest = wanted.page;
+    rest.limit -= found.rows.size();
+    rest.after = to_hex(after);
     std::size_t scanned = 0;
     bool is_past = false;
     const auto is_spent = [&] { return is_past || scanned >= ShowSearch::scanned_max; };
@@ -62,56 +91,49 @@ struct Search {
       const Show::Details& show = row.state.details;
       ++scanned;
       is_past = show.starts_at > wanted.to;
-      return !is_past && is_on_dates(wanted, show) &&
+      return !is_past && is_in_period(wanted, show) &&
              (words.words().empty() || words.matches(show.searchable_text()));
     };
-    auto page =
-        read_view_page<Show, Item>(node.journal(), rows, wanted.page, scan, is_spent, accept);
-    if (page && is_past) page->next.reset();
+    auto page = read_view_page<Show, Item>(node.journal(), rows_in(View::shows_by_start, {}), rest,
+                                           scan, is_spent, accept);
+    if (!page) return page;
+    if (is_past) page->next.reset();
+    page->rows.insert(page->rows.begin(), found.rows.begin(), found.rows.end());
     return page;
   }
 
-  // nullopt: the index could not answer.
-  std::optional<Page<Item>> read_by_index(const ListReaders& node, const search::Query& words,
-                                          const ShardScan& scan) const {
-    search::Window window;
-    window.after = wanted.page.after ? from_hex(*wanted.page.after)
-                                     : ByteWriter{}.sorted_i64(wanted.from).take();
-    if (!window.after) return Page<Item>{};
-    window.limit = wanted.page.limit + 1;
-    Page<Item> page;
+  // False if the index could not answer. An empty `end` is none.
+  bool add_by_index(const ListReaders& node, const search::Query& query, std::string after,
+                    const ShardScan& scan, Page<Item>& page, const std::string& end = {}) const {
+    const search::Query words{wanted.text};
+    search::Window window{.after = std::move(after), .limit = wanted.page.limit + 1};
     for (std::size_t scanned = 0;;
          window.limit = std::min(2 * window.limit, ShowSearch::scanned_max)) {
-      const auto keys = node.find_shows(words, window, scan);
-      if (!keys) return std::nullopt;
-      bool is_last = keys->size() < window.limit;
+      const auto keys = node.find_shows(query, window, scan);
+      if (!keys) return false;
       for (const search::SortKey& key : *keys) {
+        const std::string position{key.by(search::SortBy::time)};
+        if (!end.empty() && position >= end) return true;
         const ShowId show = search::show_id_of(key);
         const auto stored = stored_aggregate<Show>(
             node.journal(), node.runtime().shards.shard_of(show.slot()), show);
-        if (!stored || !stored->state) return std::nullopt;
+        if (!stored || !stored->state) return false;
         const Show::Details& details = stored->state->details;
-        const std::string position{key.by(search::SortBy::time)};
         // The show may have been moved or cancelled since the look-up.
         const bool is_current =
             stored->state->is_listed() && position == search::show_row_key(show, details.starts_at);
-        const bool is_past = is_current && details.starts_at > wanted.to;
-        if (!is_past &&
-            (page.rows.size() == wanted.page.limit || scanned++ == ShowSearch::scanned_max))
+        if (is_current && details.starts_at > wanted.to) return true;
+        if (page.rows.size() == wanted.page.limit || scanned++ == ShowSearch::scanned_max) {
           page.next = to_hex(*window.after);
-        if (is_past || page.next) {
-          is_last = true;
-          break;
+          return true;
         }
         window.after = position;
-        if (is_current && is_on_dates(wanted, details))
+        if (is_current && is_in_period(wanted, details) &&
+            (!details.lasts_days() || words.matches(details.searchable_text())))
           page.rows.push_back({show, stored->version, *stored->state});
       }
-      if (is_last) break;
+      if (keys->size() < window.limit) return true;
     }
-    for (const Item& row : page.rows)
-      scan.add_entry(search::show_row_key(row.id, row.state.details.starts_at));
-    return page;
   }
 };
 
@@ -148,6 +170,9 @@ struct Dates {
 
   [[nodiscard]] ListPlan plan(const ListReaders& node) const {
     return paged(bulk_queue(node), page);
+  }
+  [[nodiscard]] std::string share_key() const {
+    return query_bytes(filter, page.limit, page.after);
   }
   [[nodiscard]] bool accepts(const Show::State& show) const {
     if (filter.queues_at) {
@@ -273,6 +298,8 @@ Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions o
     if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
     if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
   }
+  if (auto* edit = std::get_if<Show::Edit>(&command); edit && all_nodes_read_release_0_5())
+    edit->notes_move = true;
   return remembering(id, ask_aggregate<Show>(queries_.door(), id, std::move(command), options));
 }
 

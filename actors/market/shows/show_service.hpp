@@ -24,9 +24,12 @@ struct ShowSearch {
   // A page ends early, with a cursor, after reading this many shows. With the index, it reads only
   // those that match the text.
   static constexpr std::size_t scanned_max = 5'000;
+  // Without the index, a show that lasts days is found for this long after its start.
+  static constexpr DurationMs scanned_back_ms = DurationMs{31} * 86'400'000;
 
   std::string text;  // words of the title, venue, address or description
-  // Bounds of the start, inclusive. The dates are "2027-06-14" at the venue, or empty.
+  // Bounds of the start, inclusive. A show that lasts days is also found if it has not ended by
+  // `from`. The dates are "2027-06-14" at the venue, or empty.
   TimeMs from = 0;
   TimeMs to = std::numeric_limits<TimeMs>::max();
   std::string from_date;

@@ -42,7 +42,9 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .questions = details.questions.value_or(std::vector<Question>{}),
           .entry_rules = std::move(entry_rules),
           .resale_fee = details.resale_fee.as_optional(),
-          .production = show.origin ? std::optional{show.origin->production} : std::nullopt};
+          .production = show.origin ? std::optional{show.origin->production} : std::nullopt,
+          .version = show.version,
+          .changed_at = show.changed_at};
 }
 
 }  // namespace

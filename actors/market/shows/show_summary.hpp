@@ -47,6 +47,8 @@ struct ShowSummary {
   std::map<std::uint64_t, EntryRule> entry_rules = {};  // by category
   std::optional<Money> resale_fee = {};
   std::optional<ProductionId> production = {};
+  Version version = 0;
+  TimeMs changed_at = 0;
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);

@@ -13,4 +13,5 @@
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/market/shows/productions/production_hosting.hpp"
 #include "actors/market/shows/show_hosting.hpp"
+#include "actors/market/venues/venue_hosting.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"

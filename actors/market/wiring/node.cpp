@@ -35,6 +35,7 @@
 #include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/market/venues/venue_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -233,12 +234,13 @@ struct Node::Impl {
   InvoiceService invoices{queries};
   AudienceService audience{queries, totals};
   IdentityService identity{queries.door()};
+  VenueService venues{queries.door()};
   MailLimits mail_limits;
   Market market{
-      ids,      ids,           outbox,   *accounts, password_service,  audit,        *tickets,
-      shows,    allocation,    rooms,    orders,    orders.payments(), declines,     *admission,
-      *feed,    subscriptions, holds,    ledger,    organisations,     productions,  vouchers,
-      invoices, audience,      identity, leaders,   mail_limits,       options.rules};
+      ids,      ids,           outbox,   *accounts, password_service,  audit,       *tickets,
+      shows,    allocation,    rooms,    orders,    orders.payments(), declines,    *admission,
+      *feed,    subscriptions, holds,    ledger,    organisations,     productions, vouchers,
+      invoices, audience,      identity, leaders,   mail_limits,       venues,      options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

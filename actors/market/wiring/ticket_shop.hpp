@@ -20,7 +20,7 @@ struct TicketShop {
   using Aggregates =
       AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show, Waiter,
                     TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress, Treasury, Organisation,
-                    Production, Voucher, Invoicer, ShopIdentity, ShopFile>;
+                    Production, Voucher, Invoicer, ShopIdentity, ShopFile, Venue>;
   using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {

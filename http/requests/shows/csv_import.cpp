@@ -144,6 +144,7 @@ class Table {
     const auto cell = [&](SeatField field) { return header_.cell(cells, field); };
     SeatEntry entry{line, cell(SeatField::section), cell(SeatField::row), cell(SeatField::seat),
                     cell(SeatField::category)};
+    entry.lacks_columns = header_.fields.lacks_categories();
     if (keyword_in(entry.seat) == "aisle") {
       follows_aisle_ = true;
       return {};
@@ -154,6 +155,11 @@ class Table {
       return error_in_line(
           line,
           phrase("there are more values than columns: quote a value that contains the separator"));
+    std::string section;
+    if (const auto level = header_.fields.level(); level && *level < cells.size()) {
+      section = cells[*level] + ' ' + std::string{entry.section};
+      entry.section = without_blanks(section);
+    }
     // Merged cells are saved like this, and their seats would land in a section without a name.
     if (has_sections_.value_or(!entry.section.empty()) == entry.section.empty())
       return error_in_line(line, phrase("either every seat has a section, or none"));
@@ -232,7 +238,7 @@ Attempt read_seats(const EncodedText& file, const Header& header, const ImportRu
 SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
   auto header = seat_csv::find_header(text, rules.columns);
   if (!header) return tl::unexpected{header.error()};
-  if (const Phrase fault = header->fields.fault(); !fault.empty())
+  if (const Phrase fault = header->fields.fault(rules.allows_unpriced); !fault.empty())
     return error_in_line(header->line, fault);
   auto first = seat_csv::read_seats(text, *header, rules);
   auto other = first.seats ? std::nullopt : header->fields.with_other_section();

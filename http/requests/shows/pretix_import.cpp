@@ -6,6 +6,7 @@
 
 #include "http/requests/shows/cells.hpp"
 #include "http/requests/shows/json_tree.hpp"
+#include "http/requests/shows/pretix_areas.hpp"
 #include "http/requests/shows/seat_collector.hpp"
 
 namespace usher::http {
@@ -13,7 +14,10 @@ namespace pretix_plan {
 namespace {
 
 constexpr std::string_view keys[] = {"zones",       "name",     "rows",     "row_number", "seats",
-                                     "seat_number", "category", "position", "x",          "y"};
+                                     "seat_number", "category", "position", "x",          "y",
+                                     "areas",       "shape",    "rotation", "rectangle",  "circle",
+                                     "ellipse",     "polygon",  "text",     "width",      "height",
+                                     "radius",      "points",   "kind",     "capacity",   "place"};
 
 struct Point {
   double x = 0;
@@ -40,11 +44,13 @@ tl::expected<std::string, Phrase> label_of(const JsonNode& node, std::string_vie
 
 class Reader {
  public:
-  explicit Reader(const ImportRules& rules) : collector_(rules) {}
+  explicit Reader(const ImportRules& rules) : is_drawn_(rules.is_drawn), collector_(rules) {}
 
   tl::expected<bool, Phrase> filter(std::span<const JsonNode> path) {
     constexpr std::string_view lists[] = {"zones", "rows", "seats"};
     const JsonNode& node = path.back();
+    if (path.size() > 3 && path[1].key == "zones" && path[3].key == "areas")
+      return filter_area(path.subspan(3));
     if (path.size() == 1 || (path.size() % 2 == 0 && node.key == "position")) return true;
     const std::size_t level = path.size() / 2;
     for (std::size_t i = 0; i < level; ++i)
@@ -73,11 +79,22 @@ class Reader {
     std::string number;
     std::string category;
     std::optional<Point> position;
+    SeatKind kind = SeatKind::ordinary;
+    SeatIndex place = no_seat;
   };
   struct Row {
     std::string number;
     Point origin;
   };
+
+  // `path` begins with the list of areas.
+  bool filter_area(std::span<const JsonNode> path) {
+    constexpr std::size_t depth_max = 5;  // of a polygon's point
+    if (path.size() == 2 && areas_.size() <= SeatPlan::areas_max)
+      for (auto& area : areas_in(path.back())) areas_.push_back(std::move(area));
+    return path.size() > 2 && path.size() <= depth_max &&
+           path[path.size() - 2].children.size() < SeatPlan::corners_max;
+  }
 
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
     if (++count_ > Show::places_max) return too_many_seats(seat.line);
@@ -87,6 +104,17 @@ class Reader {
     auto category = label_of(seat, "category", the_category_);
     if (!category) return tl::unexpected{category.error()};
     seats_.push_back({seat.line, rows_.size(), std::move(*number), std::move(*category), position});
+    if (!is_drawn_) return {};
+    if (!position) return error_in_line(seat.line, phrase("a position needs the numbers x and y"));
+    const auto kind = read_seat_kind(seat.text_of("kind"));
+    if (!kind)
+      return error_in_line(
+          seat.line, phrase("the kind {0} must be empty, ordinary, wheelchair, companion or unsold",
+                            quoted_cell(seat.text_of("kind"))));
+    seats_.back().kind = *kind;
+    if (const double place = read_coordinate(seat.text_of("place")).value_or(-1);
+        place >= 0 && place < Show::places_max)
+      seats_.back().place = static_cast<SeatIndex>(place);
     return {};
   }
 
@@ -104,6 +132,8 @@ class Reader {
       const Seat& seat = seats_.front();
       const Row& row = rows_[seat.row];
       SeatEntry entry{seat.line, name, row.number, seat.number, seat.category};
+      entry.kind = seat.kind;
+      entry.place = seat.place;
       // Rows with one number are pieces of one row.
       entry.follows_aisle = std::exchange(previous_row, seat.row) != seat.row;
       if (seat.position) {
@@ -113,15 +143,22 @@ class Reader {
       if (auto step = collector_.add(entry); !step) return step;
     }
     rows_.clear();
+    for (auto& area : std::exchange(areas_, {})) {
+      area.x += origin.x;
+      area.y += origin.y;
+      if (auto step = collector_.add_area(zone.line, std::move(area), name); !step) return step;
+    }
     return {};
   }
 
   const Phrase the_seat_ = phrase("the seat");
   const Phrase the_category_ = phrase("the category");
   const Phrase the_row_ = phrase("the row");
+  const bool is_drawn_;
   SeatCollector collector_;
   std::deque<Seat> seats_;  // of the current zone
   std::deque<Row> rows_;
+  std::vector<PlanArea<double>> areas_;
   std::size_t count_ = 0;
 };
 

@@ -9,6 +9,8 @@
 namespace usher::http {
 namespace {
 
+constexpr std::string_view no_category = "No category";
+
 // Accents stay, because rows A and Å may both exist.
 std::string label_key(std::string label) {
   for (char& c : label) c = lower_ascii(c);
@@ -64,6 +66,13 @@ std::string SeatCollector::name_for(Money price) const {
   return name.empty() ? "Seats at " + price_text(price, rules_.limits.currency) : name;
 }
 
+// The show's only category that can have seats, or else a new one.
+std::string SeatCollector::name_for_all() const {
+  const auto& all = rules_.categories;
+  if (std::ranges::count_if(all, may_have_seats) != 1) return "Standard";
+  return std::ranges::find_if(all, may_have_seats)->name;
+}
+
 SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std::string& name) {
   const std::string key = name_key(name);
   const auto known =
@@ -88,8 +97,13 @@ SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std:
 }
 
 SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string name) {
-  if (name.empty() && !entry.price)
-    return error_in_line(entry.line, phrase("the seat has neither a category nor a price"));
+  if (entry.lacks_columns) name = name_for_all();
+  if (name.empty() && !entry.price) {
+    // A preview asks for its price, or whether such seats are never sold.
+    name = no_category;
+    if (!rules_.allows_unpriced && !Show::CategoryIndex{rules_.categories}.find(name))
+      return error_in_line(entry.line, phrase("the seat has neither a category nor a price"));
+  }
   if (name.empty()) name = name_for(*entry.price);
   if (name.empty())
     return error_in_line(entry.line,
@@ -140,10 +154,13 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   if (!seat) return error_in_line(entry.line, phrase("{0} {1}", phrase("the seat"), seat.error()));
   if (!category)
     return error_in_line(entry.line, phrase("{0} {1}", phrase("the category"), category.error()));
-  if (row->empty()) return error_in_line(entry.line, phrase("the row is missing"));
+  if (row->empty() && !rules_.is_drawn)
+    return error_in_line(entry.line, phrase("the row is missing"));
   if (seat->empty()) return error_in_line(entry.line, phrase("the seat number is missing"));
-  const bool has_no_group = is_unsold_category(*category) ||
-                            (entry.kind == SeatKind::unsold && category->empty() && !entry.price);
+  const bool has_no_group =
+      is_unsold_category(*category) ||
+      (category->empty() && !entry.price &&
+       (entry.kind == SeatKind::unsold || is_unsold_category(std::string{no_category})));
   const SeatKind kind = has_no_group ? SeatKind::unsold : entry.kind;
   const auto group = has_no_group ? Group{0U} : group_of(entry, *category);
   if (!group) return tl::unexpected{group.error()};
@@ -169,10 +186,23 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
 
   auto& seats = draft_.rows[in_row->second].seats;
   const double next = seats.empty() ? 0 : seats.back().x + (entry.follows_aisle ? 2 : 1);
-  seats.push_back({*seat, *group, entry.x.value_or(next), entry.y.value_or(0)});
+  seats.push_back({*seat, *group, entry.x.value_or(next), entry.y.value_or(0), entry.place});
   ++(has_no_group ? seats_without_group_ : groups_[*group].seats);
   if (kind != SeatKind::ordinary) kinds_.emplace(first->first, kind);
-  has_float_labels_ = has_float_labels_ && seat->size() > 2 && seat->ends_with(".0");
+  has_float_labels_ =
+      has_float_labels_ && !rules_.is_drawn && seat->size() > 2 && seat->ends_with(".0");
+  return {};
+}
+
+// An imported file's areas only decorate it, so those beyond the limit are left out.
+ImportStep SeatCollector::add_area(std::size_t line, PlanArea<double> area,
+                                   std::string_view section) {
+  if (draft_.areas.size() == SeatPlan::areas_max) {
+    if (!rules_.is_drawn) return {};
+    return error_in_line(line, phrase("a plan can have at most {0} areas", SeatPlan::areas_max));
+  }
+  const auto found = section_numbers_.find(key_for(read_label(section).value_or("")));
+  draft_.areas.push_back({std::move(area), found == section_numbers_.end() ? 0 : found->second});
   return {};
 }
 
@@ -187,6 +217,8 @@ SeatImport SeatCollector::finish() && {
     for (auto& row : draft_.rows)
       for (auto& seat : row.seats) seat.label.resize(seat.label.size() - 2);
   const bool has_positions = !draft_.counts_seats;
+  if (!draft_.has_y) draft_.areas.clear();
+  draft_.is_drawn = rules_.is_drawn;
   ImportedSeats imported{lay_out(draft_), std::move(groups_)};
 
   const auto gaps = find_number_gaps(imported.plan, has_positions);

@@ -29,6 +29,8 @@ struct SeatEntry {
   std::optional<double> y = {};
   bool follows_aisle = false;  // without x
   SeatKind kind = SeatKind::ordinary;
+  SeatIndex place = no_seat;
+  bool lacks_columns = false;  // the file has neither categories nor prices
 };
 
 class SeatCollector {
@@ -37,6 +39,9 @@ class SeatCollector {
   explicit SeatCollector(const ImportRules& rules) : rules_(rules) {}
 
   [[nodiscard]] ImportStep add(const SeatEntry& entry);
+  // It moves with the section, if that has seats.
+  [[nodiscard]] ImportStep add_area(std::size_t line, PlanArea<double> area,
+                                    std::string_view section);
   [[nodiscard]] SeatImport finish() &&;
 
  private:
@@ -48,6 +53,7 @@ class SeatCollector {
   [[nodiscard]] bool is_unsold_category(const std::string& name);
   [[nodiscard]] SeatMarks marks_in(const SeatPlan& plan) const;
   [[nodiscard]] std::string name_for(Money price) const;
+  [[nodiscard]] std::string name_for_all() const;
   [[nodiscard]] const std::string& key_for(const std::string& name);  // valid until the next call
 
   const ImportRules& rules_;

@@ -142,6 +142,14 @@ SeatHeader::SeatHeader(const std::vector<std::string>& cells, const ColumnMappin
     if (needs_aliases_ || (is_section && name.match == Match::alias)) places_[field] = place;
     if (is_section && !needs_aliases_) doubtful_section_ = place;
   }
+
+  for (std::size_t place = cells.size(); place-- > 0 && has(SeatField::section);)
+    if (const auto name = seat_columns::name_of(cells[place]);
+        name && name->field == SeatField::section && name->match != Match::standard &&
+        name->rank < seat_columns::names().size() && !is_used(place))
+      doubtful_level_ = place;
+  if (lacks_categories()) level_ = std::exchange(doubtful_level_, std::nullopt);
+  has_refused_categories_ = mapping[static_cast<std::size_t>(SeatField::category)] == "";
 }
 
 void SeatHeader::use_mapping(const ColumnMapping& mapping) {
@@ -165,7 +173,7 @@ void SeatHeader::use_mapping(const ColumnMapping& mapping) {
 }
 
 bool SeatHeader::is_used(std::size_t place) const {
-  return std::find(places_.begin(), places_.end(), place) != places_.end();
+  return level_ == place || std::find(places_.begin(), places_.end(), place) != places_.end();
 }
 
 bool SeatHeader::is_complete() const { return seat_columns::has_required(places_) && !missing_; }
@@ -175,13 +183,13 @@ std::size_t SeatHeader::field_count() const {
          static_cast<std::size_t>(std::count(places_.begin(), places_.end(), std::nullopt));
 }
 
-Phrase SeatHeader::fault() const {
+Phrase SeatHeader::fault(bool is_preview) const {
   if (missing_) return phrase("the header has no column {0}", quoted_cell(*missing_));
   if (!has(SeatField::row) && !has(SeatField::seat))
     return phrase("expected a header with the columns section, row, seat, and category or price");
   if (!has(SeatField::row)) return phrase("the header has no column row: rename or map one");
   if (!has(SeatField::seat)) return phrase("the header has no column seat: rename or map one");
-  if (!seat_columns::has_required(places_))
+  if (lacks_categories() && !is_preview && !has_refused_categories_ && columns().ignored_count > 0)
     return phrase("the header needs a column category or price: rename or map one");
   if (repeated_)
     return phrase("two columns have the meaning of {0}: rename or map one",
@@ -202,8 +210,12 @@ SeatColumns SeatHeader::columns() const {
 }
 
 std::optional<SeatHeader> SeatHeader::with_other_section() const {
-  if (!doubtful_section_) return std::nullopt;
   SeatHeader other = *this;
+  if (doubtful_level_) {
+    other.level_ = doubtful_level_;
+    return other;
+  }
+  if (!doubtful_section_) return std::nullopt;
   other.places_[static_cast<std::size_t>(SeatField::section)] =
       has(SeatField::section) ? std::nullopt : doubtful_section_;
   return other;

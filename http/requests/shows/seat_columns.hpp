@@ -42,8 +42,14 @@ class SeatHeader {
   // exception is the section: see with_other_section().
   SeatHeader(const std::vector<std::string>& cells, const ColumnMapping& mapping);
 
-  // Why seats cannot be read with this header. Empty if they can.
-  [[nodiscard]] Phrase fault() const;
+  // Why seats cannot be read with this header. Empty if they can. Without a category or a price,
+  // another column may be meant as one, which only a preview can show.
+  [[nodiscard]] Phrase fault(bool is_preview = false) const;
+  [[nodiscard]] bool lacks_categories() const {
+    return !has(SeatField::category) && !has(SeatField::price);
+  }
+  // A column such as "Level", whose value stands before the section's.
+  [[nodiscard]] std::optional<std::size_t> level() const { return level_; }
   // Whether it has every required and every mapped column. It may still have a fault.
   [[nodiscard]] bool is_complete() const;
   [[nodiscard]] bool needs_aliases() const { return needs_aliases_; }
@@ -55,8 +61,8 @@ class SeatHeader {
   }
   [[nodiscard]] SeatColumns columns() const;
 
-  // A column such as "Area" may or may not be the section. Returns the other reading, to try if the
-  // file cannot be imported with this one.
+  // A column such as "Area" may or may not be the section or a part of it. Returns the other
+  // reading, to try if the file cannot be imported with this one.
   [[nodiscard]] std::optional<SeatHeader> with_other_section() const;
 
  private:
@@ -66,6 +72,9 @@ class SeatHeader {
   std::vector<std::string> titles_;
   PerSeatField<std::size_t> places_ = {};
   std::optional<std::size_t> doubtful_section_;
+  std::optional<std::size_t> level_;
+  std::optional<std::size_t> doubtful_level_;
+  bool has_refused_categories_ = false;  // the seller has mapped no column to them
   std::optional<std::string> missing_;   // a mapped title
   std::optional<std::string> repeated_;  // the second title for one field
   bool needs_aliases_ = false;

@@ -26,6 +26,9 @@ struct ImportRules {
   ColumnMapping columns = {};
   AisleChoice aisles = {};
   std::vector<std::string> unsold_categories = {};  // of the file: their seats are never sold
+  // It comes from the hall editor: see PlanDraft::is_drawn. Its seats may have a kind and a place,
+  // and its rows may lack a label.
+  bool is_drawn = false;
 };
 
 struct ImportedSeats {

@@ -42,7 +42,9 @@ Reply download(Context& context, const Request& request, const Principal& caller
     co_return error_response(
         409, code::nothing_to_print,
         phrase("There is no valid ticket to print: it is unpaid, refunded, transferred or resold"));
-  co_return co_await pdf_download(context, caller, std::move(tickets), "tickets-" + id.hex());
+  const std::string name = "tickets-" + id.hex();
+  const std::string title = "tickets-" + file_title_of(tickets.front().title);
+  co_return co_await pdf_download(context, caller, std::move(tickets), name, title);
 }
 
 }  // namespace

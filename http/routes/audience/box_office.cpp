@@ -72,6 +72,8 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
                     scoped_to(id.slot(), key, once)};
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller.user, id, checkout.wanted.code);
+  if (std::string tag = language_of(request).tag(); !tag.empty() && all_nodes_read_release_0_5())
+    counter.sale.language = std::move(tag);
   counter.mode = context.market.ledger.gateway().mode();
   const auto sold = co_await sell_at_counter(call, std::move(checkout), std::move(counter));
   note_staff(context, request);

@@ -88,11 +88,10 @@ Reply post_code(Context& context, const Request& request, const JsonValue& body,
   co_await refuse_scope(context, seller, form.terms);
   const auto claimed = co_await attempt_of(context, request);
   if (form.text.empty()) form.text = made_up_code(claimed.secret);
-  const VoucherId id = voucher_named(seller, form.text);
-  const Voucher::Command create = Voucher::Create{seller, form.text, form.terms};
-  const auto voucher = co_await context.market.vouchers.ask(id, create, context.ask_options());
-  Response response = code_response(context, 201, id, *voucher.state);
-  response.header("Location", "/api/codes/" + id.hex());
+  const Voucher::Create create{seller, form.text, form.terms};
+  const auto voucher = co_await create_code(context.call_by({}), create);
+  Response response = code_response(context, 201, voucher.id, voucher.state);
+  response.header("Location", "/api/codes/" + voucher.id.hex());
   co_return response;
 }
 
@@ -129,8 +128,7 @@ Reply put_code(Context& context, const Request&, const JsonValue& body, const Vo
   const auto in_scope = co_await attempt(refuse_scope(context, row.state.seller, form.terms));
   if (!in_scope && form.terms.is_active)
     co_return in_scope.error();  // any code can be switched off
-  const Voucher::Command edit = Voucher::Edit{row.state.seller, form.terms};
-  const auto voucher = co_await context.market.vouchers.ask(row.id, edit, context.ask_options());
+  const auto voucher = co_await edit_code(context.call_by({}), row, form.terms);
   co_return code_response(context, 200, row.id, *voucher.state);
 }
 

@@ -33,7 +33,7 @@ Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
   for (const JsonValue& node : list) {
     const auto ticket = TicketId::parse(node.text);
     const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
-    if (!seat || *seat >= show.state->plan.seats())
+    if (!seat || *seat >= show.state->plan.places())
       return refused(phrase("{0} is not a seat of this seating plan", quoted_cell(node.text)),
                      "ticketIds[" + std::to_string(command.seats.size()) + ']');
     command.seats.push_back(*seat);

@@ -1,6 +1,10 @@
 // PUT /api/{shows,productions}/:id/seats: parses the file on a worker, then stores the plan piece
 // by piece.
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/shows/productions/redrawing.hpp"
 #include "base/text.hpp"
+#include "http/front/etag.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
@@ -8,6 +12,7 @@
 #include "http/requests/shows/seat_import.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
 #include "http/views/shows/seat_view.hpp"
 
 namespace usher::http {
@@ -46,6 +51,7 @@ struct SeatQuery {
   ColumnMapping columns = {};
   AisleChoice aisles = {};
   std::vector<std::string> unsold = {};
+  bool is_drawn = false;
 };
 
 // Owns its input, because the worker may outlive the request.
@@ -62,6 +68,7 @@ struct SeatUpload {
   SeatMarks marks;
   std::string result;  // the stored form, or the preview
   std::string digest;
+  SeatPlan drawn;  // instead of the stored form
 
   // False if it is neither CSV nor JSON.
   bool read_content_type(std::string type) {
@@ -100,8 +107,14 @@ struct SeatUpload {
       return;
     }
     groups = std::move(seats->groups);
+    marks = seats->marks;
+    if (rules.is_drawn && !rules.allows_unpriced) {
+      drawn = std::move(seats->plan);
+      return;
+    }
+    seats->plan.places.clear();
+    if (!all_nodes_read_release_0_5()) seats->plan.areas.clear();
     result = rules.allows_unpriced ? preview_of(*seats) : encode_plan(seats->plan);
-    marks = std::move(seats->marks);
     Parts parts{result};
     if (!marks.empty())
       parts.push_back(json_of([&](JsonWriter& json) { write_seat_kinds(json, marks); }));
@@ -128,6 +141,11 @@ struct SeatUpload {
   }
 };
 
+Response plan_has_changed() {
+  return error_response(412, code::stale_version,
+                        phrase("Somebody else has changed the seating plan meanwhile"));
+}
+
 Reply store_upload(PlanOwner owner, Context& context, const Request& request, FoundShow show,
                    SeatUpload& upload) {
   const UserId& seller = show.state->seller;
@@ -136,6 +154,20 @@ Reply store_upload(PlanOwner owner, Context& context, const Request& request, Fo
   if (!upload.marks.empty()) head.marks = upload.marks;
   co_await store_plan(context.call_by(seller), owner.change, show.id, head,
                       std::move(upload.result));
+  co_return co_await owner.get(context, request);
+}
+
+Reply store_drawing(PlanOwner owner, Context& context, const Request& request, FoundShow show,
+                    SeatUpload& upload) {
+  co_await charge_change(context, request, show, owner.is_show, request.body.size() / 8);
+  Drawing drawing{std::move(upload.drawn), std::move(upload.groups), std::move(upload.marks)};
+  const Invocation call = context.call_by(show.state->seller);
+  auto storing = owner.is_show ? redraw_show(call, show.id, show.state, std::move(drawing))
+                               : redraw_production(call, ProductionId{show.id.bytes()}, show.state,
+                                                   std::move(drawing));
+  const auto stored = co_await attempt(std::move(storing));
+  if (!stored && is(stored.error(), Rejection::stale_version)) co_return plan_has_changed();
+  if (!stored) co_return problem(stored.error());
   co_return co_await owner.get(context, request);
 }
 
@@ -153,9 +185,10 @@ std::optional<std::vector<std::string>> names_in(std::string_view list) {
 }
 
 Validated<SeatQuery> read_seat_query(const Request& request) {
-  Complaints complaints = unknown_parameters(
-      request, {"preview", "columnsOnly", "aisles", "sectionColumn", "rowColumn", "seatColumn",
-                "categoryColumn", "priceColumn", "xColumn", "yColumn", "kindColumn", "unsold"});
+  Complaints complaints =
+      unknown_parameters(request, {"preview", "columnsOnly", "aisles", "sectionColumn", "rowColumn",
+                                   "seatColumn", "categoryColumn", "priceColumn", "xColumn",
+                                   "yColumn", "kindColumn", "unsold", "drawn", "replaces"});
   const auto flag = [&](const std::string& name, const std::string& subject) {
     const auto value = request.query_param(name).value_or("false");
     if (value != "true" && value != "false")
@@ -164,6 +197,7 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
     return value == "true";
   };
   SeatQuery query{flag("preview", "Preview"), flag("columnsOnly", "columnsOnly")};
+  query.is_drawn = flag("drawn", "drawn");
   for (std::size_t field = 0; field < seat_field_names.size(); ++field)
     if (const auto title = request.query_param(std::string{seat_field_names[field]} + "Column"))
       query.columns[field] = std::string{*title};
@@ -189,7 +223,7 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
 
 Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
   const auto show = co_await owner.own(context, request, Action::manage_show);
-  if (show.state->stage != Show::Stage::draft)
+  if (show.state->stage != Show::Stage::draft && request.query_param("drawn") != "true")
     co_return error_response(400, code::invalid_show,
                              phrase("Only the seats of a draft can be changed"));
   co_await required_version(request, *show.state);
@@ -204,6 +238,14 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
                              phrase("The body must not be compressed"));
   if (upload->is_json && (query.is_columns_only || query.columns != ColumnMapping{}))
     co_return error_response(400, code::invalid_parameter, phrase("Only a CSV file has columns"));
+  if (query.is_drawn && !upload->is_json)
+    co_return error_response(415, code::unsupported_media_type,
+                             phrase("Send a drawn hall as application/json"));
+  if (query.is_drawn && !all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  const Show::StoredPlan& plan = show.state->plan;
+  if (const auto tag = request.query_param("replaces");
+      tag && *tag != (plan.seats() > 0 ? hex_hash(plan_identity(plan)) : ""))
+    co_return plan_has_changed();
   upload->is_columns_only = query.is_columns_only;
   upload->show = show.id;
   upload->rules = {context.options.validation,
@@ -211,7 +253,8 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
                    query.is_preview,
                    query.columns,
                    query.aisles,
-                   query.unsold};
+                   query.unsold,
+                   query.is_drawn};
   upload->file = request.body;
 
   const auto parse = [upload] { upload->parse(); };
@@ -219,6 +262,7 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);
   if (query.is_preview || query.is_columns_only)
     co_return json_response(200, std::move(upload->result));
+  if (query.is_drawn) co_return co_await store_drawing(owner, context, request, show, *upload);
   co_return co_await store_upload(owner, context, request, show, *upload);
 }
 

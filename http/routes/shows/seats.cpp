@@ -26,6 +26,7 @@ constexpr std::size_t compressed_plan_bytes_min = 2'048;
 
 struct LoadedPlan {
   SeatPlan plan;
+  std::vector<SeatIndex> seats_by_place;
   std::string json;
   std::string etag;
   std::string gzip;  // empty for a small plan
@@ -33,7 +34,7 @@ struct LoadedPlan {
 
   [[nodiscard]] std::size_t bytes() const {
     constexpr std::size_t overhead = 16'384;
-    return overhead + 2 * json.size() + gzip.size() +
+    return overhead + 2 * json.size() + gzip.size() + seats_by_place.size() * sizeof(SeatIndex) +
            plan.seats.capacity() * sizeof(SeatPlan::Seat);
   }
 };
@@ -68,6 +69,7 @@ Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show, L
       name = show.state->plan.category_for(name);
       if (labels.contains(name)) name = labels.at(name);
     }
+    loaded->seats_by_place = loaded->plan.seats_by_place();
     loaded->json = plan_json(show.id, loaded->plan);
     loaded->etag = content_etag(loaded->json);
     if (loaded->json.size() >= compressed_plan_bytes_min) loaded->gzip = gzipped(loaded->json);
@@ -132,7 +134,8 @@ Validated<SeatRange> read_range(const Context& context, const Request& request) 
   return SeatRange{*first, *limit};
 }
 
-Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) {
+Response seat_list(const ShowView& view, const LoadedPlan& loaded, SeatRange range) {
+  const SeatPlan& plan = loaded.plan;
   const Show::CategoryIndex index{view.show.categories};
   const auto quotas = view.show.quotas();
   // The first public category that sells the places of each.
@@ -160,28 +163,33 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
     terms.push_back({is_seen ? name : category.name, to_decimal(category.price, view.currency),
                      to_decimal(total, view.currency), is_public});
   }
-  const std::uint64_t end = std::min<std::uint64_t>(range.first + range.limit, plan.seats.size());
   auto response = json_response(200, {});
   JsonWriter json{response.body};
   json.begin_array();
-  for (auto i = static_cast<SeatIndex>(range.first); i < end; ++i) {
+  std::uint64_t place = range.first;
+  for (std::uint64_t left = range.limit; left > 0 && place < loaded.seats_by_place.size();
+       ++place) {
+    const SeatIndex i = loaded.seats_by_place[place];
+    if (i == no_seat) continue;
+    --left;
     const SeatPlan::Seat& seat = plan.seats[i];
-    json.begin_object().field("id", ticket_at(view.id, i).hex());
+    json.begin_object().field("id", ticket_at(view.id, place).hex());
     json.field("section", plan.section_of(i)).field("row", plan.row_of(i).label);
     const Terms& sold_as = terms[seat.category];
     json.field("seat", seat.label).field("category", sold_as.name);
     json.key("price").raw(sold_as.price).key("totalPrice").raw(sold_as.total);
     if (!sold_as.is_public) json.field("hidden", true);
-    json.field("nextToPrevious", seat.joins_previous);
-    if (const SeatKind kind = mark_at(view.show.seat_marks(), i).kind; kind != SeatKind::ordinary)
+    json.field("nextToPrevious", seat.joins_previous && plan.place_of(i - 1) + 1 == place);
+    if (const SeatKind kind = mark_at(view.show.seat_marks(), place).kind;
+        kind != SeatKind::ordinary)
       json.field("kind", name_of(kind));
-    json.field("available", is_seat_free(view.availability->free_seats, i)).end_object();
+    json.field("available", is_seat_free(view.availability->free_seats, place)).end_object();
   }
   json.end_array();
-  if (end < plan.seats.size())
+  if (place < loaded.seats_by_place.size())
     response.header("Link", next_link("/api/shows/" + view.id.hex() + "/seats",
                                       {{"limit", std::to_string(range.limit)},
-                                       {"after", std::to_string(end)}}));
+                                       {"after", std::to_string(place)}}));
   return response;
 }
 
@@ -192,7 +200,7 @@ Reply list_seats(std::shared_ptr<Plans> plans, Context& context, const Request& 
   ShowView view = show.view(context, &counts.state->availability);
   if (show.state->has_hidden_categories())
     view.is_for_member = co_await sees_hidden(context, request, show);
-  co_return seat_list(view, plan->plan, range);  // a cache revalidates it by its content's ETag
+  co_return seat_list(view, *plan, range);  // a cache revalidates it by its content's ETag
 }
 
 Task<Updates::Value> load_updates(Invocation call, ShowId id, Currency currency,

@@ -93,6 +93,8 @@ Reply show_as_read(Context& context, const Request& request, ShowId id, const Sh
 
 // Enough of the public list to draw the home page's first posters. Empty if it cannot be read.
 RouteTask<std::string> first_posters_json(Context& context, const Request& request);
+// The listed shows and their productions.
+RouteTask<std::string> sitemap_of(Context& context, const Request& request);
 
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);

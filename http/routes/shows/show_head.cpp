@@ -5,9 +5,11 @@
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
+#include "http/front/json.hpp"
 #include "http/routes/page_head.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/page_view.hpp"
+#include "http/views/shows/structured_data.hpp"
 
 namespace usher::http {
 namespace show_pages {
@@ -31,8 +33,32 @@ RouteTask<std::string> json_for(Context& context, Request request, ShowId id,
   co_return std::move(response.body);
 }
 
-ShowHead head_in(const std::string& production_json) {
-  const auto production = nlohmann::json::parse(production_json);
+std::string script_of(const std::string& schema) {
+  return "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>";
+}
+
+// The next dates that can be read. Empty if there are none.
+RouteTask<std::string> series_script(Context& context, const Request& request, ProductionId id,
+                                     const nlohmann::json& production) {
+  constexpr std::size_t dates_max = 24;
+  const std::string now = iso_time(context.market.now());
+  std::vector<FoundShow> found;
+  for (const auto& date : production.at("dates")) {
+    if (found.size() == dates_max || date.value("startsAtUtc", "") < now) continue;
+    const ShowId date_id = ShowId::parse(date.value("id", "")).value();
+    const auto show =
+        co_await attempt(context.market.shows.get_recent(date_id, context.deadline()));
+    if (show && !show->state->is_taken_down) found.push_back({date_id, show->state});
+  }
+  if (found.empty()) co_return std::string{};
+  std::vector<ShowView> dates;
+  dates.reserve(found.size());
+  for (const FoundShow& date : found) dates.push_back(date.view(context, nullptr));
+  const Show::Details& common = found.front().state->origin.value().model.details;
+  co_return script_of(production_schema_json(id, common, dates, origin_of(context, request)));
+}
+
+ShowHead head_in(const nlohmann::json& production) {
   return {production.at("title"),
           production.at("venue"),
           production.value(nlohmann::json::json_pointer{"/picture/large"}, ""),
@@ -55,7 +81,13 @@ RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& re
   if (const auto production = show_pages::id_under("productions/", request)) {
     const Request anonymous{};
     const std::string json = co_await show_pages::json_for(context, anonymous, *production);
-    if (!json.empty()) co_return show_pages::head_in(json);
+    if (!json.empty()) {
+      const auto parsed = nlohmann::json::parse(json);
+      const ProductionId id{production->bytes()};
+      ShowHead head = show_pages::head_in(parsed);
+      head.script = co_await show_pages::series_script(context, request, id, parsed);
+      co_return head;
+    }
   }
   if (!page_show) co_return std::nullopt;
   const ShowOnSale& found = page_show->found;
@@ -66,9 +98,9 @@ RouteTask<std::optional<ShowHead>> show_head(Context& context, const Request& re
   const std::string schema = show_schema_json(view, origin_of(context, request));
   const Show::Details& details = show.state->details;
   const std::string picture = details.picture ? picture_path(show.id, *details.picture) : "";
-  co_return ShowHead{
-      details.title, details.venue + ", " + readable_time(details.starts_at, details.time_zone),
-      picture, "<script type=\"application/ld+json\">" + escaped_for_script(schema) + "</script>"};
+  co_return ShowHead{details.title,
+                     details.venue + ", " + readable_time(details.starts_at, details.time_zone),
+                     picture, show_pages::script_of(schema)};
 }
 
 RouteTask<std::optional<FirstShows>> first_shows(Context& context, const Request& request,

@@ -41,7 +41,7 @@ Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
         .field("id", row.id.hex())
         .field("category", show.categories[seat.category].name);
     json.key("price").raw(to_decimal(row.state.listing.price, currency));
-    if (seat.index < show.plan.seats()) {
+    if (!seat.number.empty()) {
       json.field("index", seat.index).field("section", seat.section);
       json.field("row", seat.row).field("seat", seat.number);
     }

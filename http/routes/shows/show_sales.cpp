@@ -72,7 +72,8 @@ Reply export_show_sales(std::shared_ptr<std::atomic<long>> exports, Context& con
   const PageRequest first{sales_export_page_rows, {}, client_key(request.client)};
   co_await write_sales(context, show.id, first, csv);
 
-  co_return csv_download(csv.take(), "sales-" + show.id.hex());
+  co_return csv_download(csv.take(), "sales-" + show.id.hex(),
+                         "sales-" + file_title_of(show.state->details.occasion()));
 }
 
 Reply export_extras(std::shared_ptr<std::atomic<long>> exports, Context& context,
@@ -89,7 +90,8 @@ Reply export_extras(std::shared_ptr<std::atomic<long>> exports, Context& context
                     context.options.currency(), separator);
     wanted.after = page.next;
   } while (wanted.after);
-  co_return csv_download(std::move(csv), "extras-" + show.id.hex());
+  co_return csv_download(std::move(csv), "extras-" + show.id.hex(),
+                         "extras-" + file_title_of(show.state->details.occasion()));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
@@ -142,13 +143,15 @@ Reply get_show_calendar(Context& context, const Request& request, const FoundSho
   const Language language = language_of(request);
   std::string text = description_text(details.description);
   if (details.doors_at) {
-    const std::string time = language.time_with_zone(*details.doors_at, details.time_zone);
+    const std::string time = language.time_at_venue(*details.doors_at, details.time_zone);
     text.insert(0, language.say("Doors: {text}", {{"text", time}}) + '\n');
   }
-  response.body = calendar_of(show.id, *show.state, show_page_url(context, request, show.id), text);
+  const auto summary = co_await show_summary(context.call_by({}), show.id);
+  response.body = calendar_of(summary, show_page_url(context, request, show.id), text);
   response.header("Vary", "Accept-Language");
   response.header("Content-Type", "text/calendar; charset=utf-8");
-  response.header("Content-Disposition", "attachment; filename=\"show.ics\"");
+  response.header("Content-Disposition",
+                  attachment("show", file_title_of(details.occasion()), ".ics"));
   co_return response;
 }
 

@@ -56,13 +56,18 @@ std::optional<Money> lowest_price(const Show::State& show, TimeMs now) {
   return lowest;
 }
 
-std::string problem_of(const Production::State& production, const DateView& each) {
+std::string problem_of(const Production::State& production, const DateView& each, TimeMs now) {
   const Show::State* show = each.show.get();
   if (!show || !show->origin) return {};
-  const bool misses_marks = production.show.marks && !production.is_behind(each.date) &&
-                            show->plan.digest != production.show.plan.digest &&
+  const Show::State& model = production.show;
+  const bool has_own_plan = !production.is_behind(each.date) &&
+                            show->plan.digest != model.plan.digest &&
                             show->stage != Show::Stage::cancelled;
-  if (!misses_marks || !show->origin->problem.empty()) return show->origin->problem;
+  if (!has_own_plan || !show->origin->problem.empty()) return show->origin->problem;
+  if (model.plan.lineage && now < show->trade_ends_at())
+    return "This date has another seating plan than the production, so change its seats on the "
+           "date itself";
+  if (!model.marks || show->plan.root() == model.plan.root()) return {};
   return "This date has another seating plan than the production, so hold and mark its seats on "
          "the date itself";
 }
@@ -78,7 +83,7 @@ void write_date(JsonWriter& json, const ProductionView& view, const DateView& ea
     json.key("lowestPrice").raw(to_decimal(*price, view.currency));
   if (view.is_for_member) {
     json.field("pending", view.production.is_behind(each.date));
-    if (const std::string problem = problem_of(view.production, each); !problem.empty())
+    if (const std::string problem = problem_of(view.production, each, view.now); !problem.empty())
       json.field("problem", problem);
   }
   json.end_object();

@@ -26,6 +26,44 @@ SeatIndex write_seat_line(JsonWriter& json, const SeatPlan& plan, SeatIndex firs
   return end;
 }
 
+// The seats of a row from `first` on, as far as their places are consecutive. Returns their number.
+std::size_t write_row_piece(JsonWriter& json, const SeatPlan& plan, SeatIndex first) {
+  const SeatPlan::Row& row = plan.row_of(first);
+  SeatIndex end = first + 1;
+  while (end < row.first + row.count && plan.place_of(end) == plan.place_of(end - 1) + 1) ++end;
+  json.begin_object().field("section", row.section).field("row", row.label);
+  if (!plan.places.empty()) json.field("position", first);
+  json.key("lines").begin_array();
+  for (SeatIndex i = first; i < end;) i = write_seat_line(json, plan, i, end);
+  json.end_array().end_object();
+  return end - first;
+}
+
+// They look like seats that are never free, so a client that counts seats gets every ID right.
+std::size_t write_absent_places(JsonWriter& json, const std::vector<SeatIndex>& by_place,
+                                std::size_t first) {
+  json.begin_object().field("section", 0).field("row", "").field("absent", true);
+  json.key("lines").begin_array().begin_object().field("category", 0);
+  json.field("x", 0).field("y", 0).field("dx", 0).field("dy", 0).key("seats").begin_array();
+  std::size_t end = first;
+  for (; by_place[end] == no_seat; ++end) json.text("");
+  json.end_array().end_object().end_array().end_object();
+  return end - first;
+}
+
+void write_area(JsonWriter& json, const SeatPlan::Area& area) {
+  json.begin_object().field("kind", name_of(area.kind)).field("text", area.text);
+  json.field("x", area.x).field("y", area.y);
+  json.field("width", area.width).field("height", area.height);
+  json.field("rotation", area.rotation).field("round", area.is_round);
+  if (area.capacity > 0) json.field("capacity", area.capacity);
+  if (!area.corners.empty())
+    json.key("corners").array(area.corners, [](JsonWriter& out, const auto& corner) {
+      out.begin_object().field("x", corner.x).field("y", corner.y).end_object();
+    });
+  json.end_object();
+}
+
 // Lengths of alternating runs of unchanged and changed seats. The bitmaps have one size.
 std::string seat_changes_json(std::string_view before, std::string_view after) {
   return json_of([&](JsonWriter& json) {
@@ -55,14 +93,13 @@ std::string plan_json(const ShowId& id, const SeatPlan& plan) {
     json.key("categories").array(plan.categories, write_name);
     json.key("sections").array(plan.sections, write_name);
     json.key("rows").begin_array();
-    for (const SeatPlan::Row& row : plan.rows) {
-      json.begin_object().field("section", row.section).field("row", row.label);
-      json.key("lines").begin_array();
-      for (SeatIndex i = row.first, end = row.first + row.count; i < end;)
-        i = write_seat_line(json, plan, i, end);
-      json.end_array().end_object();
-    }
-    json.end_array().end_object();
+    const auto by_place = plan.seats_by_place();
+    for (std::size_t place = 0; place < by_place.size();)
+      place += by_place[place] == no_seat ? write_absent_places(json, by_place, place)
+                                          : write_row_piece(json, plan, by_place[place]);
+    json.end_array();
+    if (!plan.areas.empty()) json.key("areas").array(plan.areas, write_area);
+    json.end_object();
   });
 }
 

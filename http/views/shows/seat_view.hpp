@@ -11,7 +11,8 @@
 
 namespace usher::http {
 
-// A row is a list of lines: evenly spaced neighbours of one category.
+// A row is a list of lines: evenly spaced neighbours of one category. The seats come in the order
+// of their places, so the rows of a changed plan may come in pieces.
 [[nodiscard]] std::string plan_json(const ShowId& id, const SeatPlan& plan);
 
 // It changes whenever the plan's JSON does.

@@ -1,7 +1,6 @@
 #include "http/views/shows/show_view.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 #include "actors/market/shows/local_time.hpp"
@@ -21,7 +20,7 @@ std::optional<std::uint64_t> unless_zero(std::uint64_t number) {
 std::uint64_t total_capacity(const Show::State& show) {
   std::uint64_t sum = show.plan.seats();
   for (const MarkedSeats& range : show.seat_marks())
-    if (range.mark.kind == SeatKind::unsold) sum -= range.count;
+    if (range.mark.kind == SeatKind::unsold) sum -= std::min(sum, range.count);
   for (const auto& category : show.categories)
     if (!category.extra) sum += category.capacity.value_or(0);
   return sum;
@@ -119,26 +118,6 @@ void write_offer(JsonWriter& json, const ShowView& view, const std::vector<std::
   json.end_array();
 }
 
-void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t number) {
-  const Show::State& show = view.show;
-  std::string currency{view.currency.code};
-  for (char& c : currency) c = static_cast<char>(std::toupper(c));
-  json.begin_object().field("@type", "Offer").field("name", show.categories[number].name);
-  json.key("price").raw(total_price_text(view, number));
-  json.field("priceCurrency", currency);
-  if (show.status(view.now) != Show::Status::on_sale ||
-      !show.categories[number].is_in_window(view.now))
-    json.field("availability", "https://schema.org/OutOfStock");
-  else if (view.availability)
-    json.key("availability")
-        .text(view.counts_of(number).free > 0 ? "https://schema.org/InStock"
-                                              : "https://schema.org/SoldOut");
-  if (const auto opens = show.details.sale_opens_at)
-    json.field("validFrom", offset_time_text(*opens, show.details.time_zone));
-  json.field("validThrough", offset_time_text(show.sale_closes_at(), show.details.time_zone));
-  json.end_object();
-}
-
 void write_quota_counts(JsonWriter& json, const QuotaCounts& counts) {
   json.field("available", counts.free).field("held", counts.held).field("sold", counts.sold);
 }
@@ -182,9 +161,9 @@ Availability availability_of_draft(const Show::State& show) {
   Availability all;
   all.total.free = total_capacity(show);
   for (const Show::Quota& quota : show.quotas()) all.categories.push_back({quota.capacity, 0, 0});
-  all.free_seats.assign((show.plan.seats() + 7) / 8, '\xff');
+  all.free_seats.assign((show.plan.places() + 7) / 8, '\xff');
   for (const MarkedSeats& range : show.seat_marks()) {
-    if (!range.mark.is_off_sale()) continue;
+    if (!range.mark.is_off_sale() || range.first + range.count > show.plan.places()) continue;
     if (range.mark.kind != SeatKind::unsold) all.total.free -= range.count;
     for (std::uint64_t seat = range.first; seat < range.first + range.count; ++seat)
       all.free_seats[seat / 8] &= static_cast<char>(~(1U << (seat % 8)));
@@ -271,41 +250,10 @@ void write_show(JsonWriter& json, const ShowView& view) {
   if (show.origin) json.field("productionId", show.origin->production.hex());
   if (show.origin && !show.is_taken_down && show.origin->model.details.title != details.title)
     json.field("productionTitle", show.origin->model.details.title);
+  if (view.has_other_dates) json.field("otherDates", true);
   if (view.availability && show.marks) write_seat_kinds(json.key("seatKinds"), *show.marks);
   write_categories(json, view);
   json.end_object();
-}
-
-std::string show_schema_json(const ShowView& view, const std::string& origin) {
-  const Show::Details& details = view.show.details;
-  return json_of([&](JsonWriter& json) {
-    json.begin_object().field("@context", "https://schema.org").field("@type", "Event");
-    json.field("name", details.title).field("description", description_text(details.description));
-    if (!origin.empty()) json.field("url", origin + "/shows/" + view.id.hex());
-    if (!origin.empty() && details.picture)
-      json.field("image", origin + picture_path(view.id, *details.picture));
-    json.field("startDate", offset_time_text(details.starts_at, details.time_zone));
-    const Occasion occasion = details.occasion();
-    json.field("endDate", offset_time_text(occasion.end(), details.time_zone));
-    if (occasion.doors_at)
-      json.field("doorTime", offset_time_text(*occasion.doors_at, details.time_zone));
-    json.key("eventStatus")
-        .text(view.show.stage == Show::Stage::cancelled ? "https://schema.org/EventCancelled"
-                                                        : "https://schema.org/EventScheduled");
-    json.key("location").begin_object().field("@type", "Place");
-    json.field("name", details.venue)
-        .field("address", details.address.value_or(details.venue))
-        .end_object();
-    if (!details.organizer.empty()) {
-      json.key("organizer").begin_object().field("@type", "Organization");
-      json.field("name", details.organizer).end_object();
-    }
-    json.key("offers").begin_array();
-    const auto quotas = view.show.quotas();
-    for (const std::size_t i : view.categories())
-      if (quotas[i].capacity > 0) write_schema_offer(json, view, i);
-    json.end_array().end_object();
-  });
 }
 
 void write_sales_totals(JsonWriter& json, const ShowView& view, const ShowSales& sales) {

@@ -20,6 +20,7 @@ struct ShowView {
   bool is_sold_out = false;              // used if there is no availability
   bool is_for_member = false;            // who sees hidden categories
   const Voucher::State* code = nullptr;  // which the visitor has entered
+  bool has_other_dates = false;          // in a list that has one row for each production
 
   // The indexes of the categories that the reader sees. Hidden ones come last, so that the others
   // have the same positions for everybody.
@@ -52,8 +53,6 @@ void write_picture(JsonWriter& json, const std::string& path);
 void write_description_html(JsonWriter& json, const Show::Details& details);
 void write_sale_rules(JsonWriter& json, const ShowView& view);
 void write_categories(JsonWriter& json, const ShowView& view);  // and extras
-// A schema.org Event. `origin` is the shop's, or empty.
-[[nodiscard]] std::string show_schema_json(const ShowView& view, const std::string& origin);
 // These need the availability.
 void write_sales_totals(JsonWriter& json, const ShowView& view, const ShowSales& sales);
 [[nodiscard]] std::string show_sales_json(const ShowView& view, const ShowSales& sales);

@@ -118,11 +118,22 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, cons
 }
 
 Story pay(Shop& shop, Sale& sale) {
-  const PaymentAttempt wanted = any_attempt(shop, sale);
+  PaymentAttempt wanted = any_attempt(shop, sale);
   const std::optional<OnceKey> no_key;
   auto paid = co_await attempt(shop.client.call(sale.buyer, pay_once, wanted, no_key));
-  if (paid && paid->order.state->challenged_payment())
+  const bool is_challenged = paid && paid->order.state->challenged_payment();
+  if (is_challenged && shop.dice.one_in(5)) {
+    PaymentAttempt other = any_attempt(shop, sale);
+    other.token = "pm_visa";
+    auto second = co_await attempt(shop.client.call(sale.buyer, pay_once, other, no_key));
+    if (second) {
+      shop.count("paid in another way");
+      wanted = other;
+      paid = std::move(second);
+    }
+  } else if (is_challenged) {
     co_await meet_challenge(shop, sale, wanted.payment);
+  }
   while (paid && paid->order.state->status != Order::Status::complete) {
     co_await shop.client.sleep(400);
     paid = co_await attempt(shop.client.call(sale.buyer, pay_once, wanted, no_key));

@@ -1,14 +1,15 @@
 // The first seller's codes. Buyers type them in buyers.cpp.
 #include <algorithm>
 
+#include "actors/market/codes/code_uses.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
 
-Task<Seen<Voucher>> create_code(Invocation call, std::string text, Voucher::Terms terms) {
-  const Voucher::Command create = Voucher::Create{call.user(), text, std::move(terms)};
-  return call.market.vouchers.ask(voucher_named(call.user(), text), create, call.ask_options());
+Task<VoucherRow> add_code(Invocation call, std::string text, Voucher::Terms terms) {
+  Voucher::Create wanted{call.user(), std::move(text), std::move(terms)};
+  return create_code(std::move(call), std::move(wanted));
 }
 
 Task<Seen<Voucher>> read_code(Invocation call, std::string text) {
@@ -25,10 +26,14 @@ Story make_codes(Shop& shop) {
   members.categories.emplace_back("Adult");
   members.categories.emplace_back("Member");
   members.uses_max = members_code_uses;
-  co_await attempt(shop.client.call(seller, create_code, members_code, members));
+  co_await attempt(shop.client.call(seller, add_code, members_code, members));
+  Voucher::Terms elsewhere;  // a sibling, whose discount no buyer may get
+  elsewhere.show = *shop.season.other_dates.begin();
+  elsewhere.discount.percent = 90;
+  co_await attempt(shop.client.call(seller, add_code, open_code, elsewhere));
   Voucher::Terms open;
   open.discount.amount = {700};
-  co_await attempt(shop.client.call(seller, create_code, open_code, open));
+  co_await attempt(shop.client.call(seller, add_code, open_code, open));
   co_return Done{};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/market/ledger/reconciliation_report.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "tests/sim/shop/shop.hpp"
 
 namespace usher::sim::shop {
@@ -31,6 +32,11 @@ Story open_season(Shop& shop, ShowFacts& show, Show::Create create, Show::StoreP
 Story manage_season(Shop& shop);
 Story hold_seat(Shop& shop);
 Story compare_season(Shop& shop);
+
+// ---- hall.cpp
+[[nodiscard]] SeatPlan hall();  // at first
+Story redraw_hall(Shop& shop);
+Story compare_hall(Shop& shop);
 
 // ---- codes.cpp
 Story make_codes(Shop& shop);

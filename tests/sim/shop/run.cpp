@@ -21,18 +21,29 @@ struct Activity {
 };
 
 // A feature joins the simulation with a line here, or with an episode (episodes.cpp).
-constexpr std::array activities{
-    Activity{go_shopping, 3},           Activity{play_episode, 1},
-    Activity{list_ticket, 20},          Activity{use_waiting_list, 12},
-    Activity{deliver_webhook, 3},       Activity{send_mail, 15},
-    Activity{pay_payees, 25},           Activity{block_somebody, 120},
-    Activity{shop_as_guest, 12},        Activity{change_an_address, 120},
-    Activity{close_an_account, 250},    Activity{take_ticket_down, 200},
-    Activity{instruct_about_show, 900}, Activity{manage_season, 100},
-    Activity{hold_seat, 150},           Activity{work_in_team, 40},
-    Activity{sell_at_box_office, 40},   Activity{reserve_for_later, 25},
-    Activity{issue_invoices, 30},       Activity{message_holders, 200},
-    Activity{use_a_code_twice, 100},    Activity{open_first_operator_links, 50}};
+constexpr std::array activities{Activity{go_shopping, 3},
+                                Activity{play_episode, 1},
+                                Activity{list_ticket, 20},
+                                Activity{use_waiting_list, 12},
+                                Activity{deliver_webhook, 3},
+                                Activity{send_mail, 15},
+                                Activity{pay_payees, 25},
+                                Activity{block_somebody, 120},
+                                Activity{shop_as_guest, 12},
+                                Activity{change_an_address, 120},
+                                Activity{close_an_account, 250},
+                                Activity{take_ticket_down, 200},
+                                Activity{instruct_about_show, 900},
+                                Activity{manage_season, 100},
+                                Activity{hold_seat, 150},
+                                Activity{redraw_hall, 80},
+                                Activity{work_in_team, 40},
+                                Activity{sell_at_box_office, 40},
+                                Activity{reserve_for_later, 25},
+                                Activity{issue_invoices, 30},
+                                Activity{message_holders, 200},
+                                Activity{use_a_code_twice, 100},
+                                Activity{open_first_operator_links, 50}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 

@@ -132,13 +132,14 @@ Story hold_seat(Shop& shop) {
 Story compare_season(Shop& shop) {
   co_await await_dates(shop);
   const auto shows = co_await attempt(shop.client.call(shop.people[0].id, shows_of_caller));
+  const auto season = co_await attempt(shop.client.call(the_operator, read_season, shop.season.id));
+  const std::uint64_t seats = season.value().state->show.plan.seats();
   std::set<ShowId> found;
   for (const ShowRow& row : shows.value().rows) {
     if (row.id == shop.books.shows.front().id) continue;
     found.insert(row.id);
     const Show::State& show = row.state;
-    shop.expect(show.details.description == shop.season.description &&
-                    show.plan.seats() == seat_count &&
+    shop.expect(show.details.description == shop.season.description && show.plan.seats() == seats &&
                     held_seats_of(show) == shop.season.held_seats,
                 "season", "date " + row.id.hex() + " has not followed its production");
     Answered<PictureFiles> files;
@@ -148,7 +149,7 @@ Story compare_season(Shop& shop) {
     if (show.details.picture) shop.count("picture");
   }
   shop.expect(found == shop.season.other_dates, "season", "a date is missing, or exists twice");
-  co_return Done{};
+  co_return co_await compare_hall(shop);
 }
 
 }  // namespace usher::sim::shop

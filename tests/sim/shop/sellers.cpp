@@ -9,17 +9,6 @@ namespace {
 
 constexpr DurationMs pause_ms = 100;
 
-SeatPlan hall() {
-  constexpr std::uint32_t width = 6;
-  SeatPlan plan{{"Adult"}, {"Stalls"}, {}, {}};
-  for (std::uint32_t row = 0; row < seat_count / width; ++row) {
-    plan.rows.push_back({0, std::to_string(row), row * width, width});
-    for (std::uint32_t seat = 0; seat < width; ++seat)
-      plan.seats.push_back({std::to_string(seat), row, 0, 0, 0, seat > 0});
-  }
-  return plan;
-}
-
 std::vector<Show::Category> categories_of(const ShowFacts& show, std::uint64_t standing) {
   const auto price = [&](const char* name) { return Money{show.prices.at(name)}; };
   std::vector<Show::Category> all{{"Standing", price("Standing"), standing, ""},

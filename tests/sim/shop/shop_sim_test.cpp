@@ -25,12 +25,13 @@ const std::vector<std::string> counted_cases{
     "resale lost",
     // orders and payments
     "sold", "free", "sold_out", "no_seats_together", "buyer_limit", "ticket_reserved",
-    "mail waiting_list_offer", "challenge abandoned", "late money",
+    "mail waiting_list_offer", "challenge abandoned", "paid in another way", "late money",
     // shows and accounts
     "show edited", "prices changed", "mail show_changed", "called off",
     "cancelled before its release", "cancelled after its release", "blocked", "account closed",
-    "production changed", "picture", "seat held", "member removed", "role_forbids",
-    "second factor used", "operator added", "order found by its address",
+    "production changed", "picture", "seat held", "hall redrawn", "sold seat kept",
+    "added seat sold", "member removed", "role_forbids", "second factor used", "operator added",
+    "order found by its address",
     // codes, the box office, invoices and messages
     "code MEMBERS used", "code SEVEN used", "code_used_up", "sold at the counter",
     "refunded at the counter", "mail seats_moved", "invoice", "credit note", "mail message",

@@ -6,7 +6,7 @@
 namespace usher {
 
 std::string_view name_of(ShopPart part) {
-  constexpr std::array names = {"logo", "imprint", "terms", "privacy"};
+  constexpr std::array names = {"logo", "imprint", "terms", "privacy", "hall"};
   return names.at(static_cast<std::size_t>(part) - 1);
 }
 

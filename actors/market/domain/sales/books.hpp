@@ -55,7 +55,8 @@ constexpr Tender last_of(Tender) { return Tender::transfer; }
 // refunds.
 struct CounterSale {
   Tender tender = Tender::cash;
-  UserId member;  // empty for an API key
+  UserId member;                              // empty for an API key
+  AddedField<std::string, 14> language = {};  // of the buyer's mail
   bool operator==(const CounterSale&) const = default;
 };
 

@@ -212,6 +212,11 @@ Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, T
   return cancel_for(Order::Reason::by_buyer, order, now);
 }
 
+Order::Decision handle(const Order::State& order, const Order::LeaveChallenge& leave, TimeMs now) {
+  if (!may(leave.by, Action::pay_order, order.buyer)) return reject(Rejection::not_owner);
+  return leave_challenge(order, leave.payment, now);
+}
+
 Order::Decision handle(const Order::State& order, const Order::EndHold& end, TimeMs now) {
   return cancel_for(end.by_operator ? Order::Reason::by_operator : Order::Reason::by_seller, order,
                     now);

@@ -13,7 +13,8 @@
 //       ticket has recorded it (the ticket's own event clears it: the two share a shard and so a
 //       batch).
 //   O6  An intent is confirmed only after its id is recorded, and is followed until it has
-//       succeeded or is cancelled (order_intents.cpp). During a challenge the buyer may cancel.
+//       succeeded or is cancelled (order_intents.cpp). During a challenge the buyer may cancel,
+//       or leave it for another way to pay.
 //   O7  A ticket is refunded at most once, and is taken back when the gateway accepts the refund
 //       (order_refunds.cpp). The order stays complete.
 //   O8  Once its show is cancelled, an order is cancelled or refunded as soon as O2 allows.
@@ -39,13 +40,14 @@
 namespace usher {
 
 struct Order : OrderSaleMessages, OrderBookMessages, OrderRecordMessages, OrderPayLaterMessages {
-  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
-                               Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
-                               NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange, OpenBooks,
-                               NoteCover, NoteStanding, UndoResale, FollowShowEnd, FinishClearing,
-                               Offset, Instruct, AdoptPayment, Reinstate, NoteHandback, NoteHolder,
-                               MoveSeats, SendMessage, SetContact, NoteDocument, SetGuest, Assign,
-                               AcceptTerms, RecordReceipt, RecordPayback, MoveDeadline, SetAnswers>;
+  using Command =
+      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
+                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff,
+                   EndHold, LimitDeadline, TellOfChange, OpenBooks, NoteCover, NoteStanding,
+                   UndoResale, FollowShowEnd, FinishClearing, Offset, Instruct, AdoptPayment,
+                   Reinstate, NoteHandback, NoteHolder, MoveSeats, SendMessage, SetContact,
+                   NoteDocument, SetGuest, Assign, AcceptTerms, RecordReceipt, RecordPayback,
+                   MoveDeadline, SetAnswers, LeaveChallenge>;
 
   // Each event names the buyer, so that the feed can be filtered by one record.
   using Event =

@@ -80,6 +80,8 @@ Order::Decision decide_later(const Order::State&, const Order::MoveDeadline&, Ti
 // The write that the payment's intent needs next, if any.
 [[nodiscard]] std::optional<GatewayEndpoint> next_intent_write(const Order::Payment& payment,
                                                                TimeMs now);
+[[nodiscard]] Order::Decision leave_challenge(const Order::State& order, const PaymentId& payment,
+                                              TimeMs now);
 void observe_intent(OrderChange& change, const Order::Observe& observed);
 void observe_charge(OrderChange& change, const GatewayReport& report);
 

@@ -79,6 +79,19 @@ std::optional<GatewayEndpoint> next_intent_write(const Order::Payment& payment, 
   return GatewayEndpoint::cancel_intent;
 }
 
+// After the deadline only the challenge keeps the order, so no other payment could start.
+Order::Decision leave_challenge(const Order::State& order, const PaymentId& payment, TimeMs now) {
+  if (!order.find_payment(payment)) return reject(Rejection::not_found);
+  OrderChange change{order, payment, now};
+  if (!change.payment().is_challenged()) return change.finish();
+  if (now >= order.deadline || order.payments.size() >= Order::payments_max)
+    return reject(Rejection::payment_in_flight);
+  advance_intent(change, Intent::Phase::cancelling,
+                 {"Another way to pay was chosen. Nothing was charged.",
+                  std::string{decline::authentication_required}});
+  return change.finish();
+}
+
 void observe_intent(OrderChange& change, const Order::Observe& observed) {
   if (!change.payment().has_open_intent()) return;
   const auto* report = std::get_if<IntentReport>(&observed.report);

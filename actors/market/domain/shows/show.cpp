@@ -178,6 +178,8 @@ Outcome edit_events(const Show::State& show, const Show::Edit& edit, TimeMs now)
   if (show.was_published && concerns_tickets(show.details, edit.details))
     edited.follows_up = edit.follows_up;
   if (!renames.empty()) edited.renames = renames;
+  if (edit.notes_move && show.was_published && edit.details.starts_at != show.details.starts_at)
+    edited.former_start = show.details.starts_at;
   return Events{std::move(edited)};
 }
 
@@ -200,14 +202,24 @@ Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> g
   return {std::move(groups), std::move(categories)};
 }
 
+Outcome piece_events(const Show::State& show, const Show::StorePlanPiece& piece) {
+  const std::size_t stored = show.upload.digest == piece.digest ? show.upload.pieces.size() : 0;
+  if (piece.index < stored) return Events{};
+  if (piece.index > stored) return invalid(phrase("Another import of seats has replaced this one"));
+  return Events{Show::PlanPieceStored{piece.digest, piece.index, piece.bytes}};
+}
+
 Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeMs) {  // S2
   if (!may(piece.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
-  if (show.stage != Stage::draft)
+  if (show.stage != Stage::draft && !piece.is_change)
     return invalid(phrase("Only the seats of a draft can be changed"));
+  if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
   if (piece.count > Show::plan_pieces_max || piece.index >= piece.count ||
       piece.bytes.size() > Show::plan_piece_bytes_max)
     return invalid(phrase("The seating plan is too large"));
-  const Show::PlanAdopted adopted = adoption(show.categories, piece.groups);
+  if (piece.is_change) return piece_events(show, piece);
+  Show::PlanAdopted adopted = adoption(show.categories, piece.groups);
+  adopted.lineage = piece.lineage;
   Events adopting{adopted};
   if (piece.marks) adopting.emplace_back(Show::SeatsMarked{*piece.marks});
   if (auto fits = checked(&show, adopting); !fits) return fits;
@@ -216,12 +228,22 @@ Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeM
       std::ranges::equal(show.plan.groups, piece.groups, {}, &Show::SeatGroup::name_in_plan,
                          &Show::SeatGroup::name_in_plan);
   if (has_plan && adopted.categories == show.categories) return Events{};
-  const std::size_t stored = show.upload.digest == piece.digest ? show.upload.pieces.size() : 0;
-  if (piece.index < stored) return Events{};
-  if (piece.index > stored) return invalid(phrase("Another import of seats has replaced this one"));
-  Events events{Show::PlanPieceStored{piece.digest, piece.index, piece.bytes}};
-  if (piece.index + 1 == piece.count) events.insert(events.end(), adopting.begin(), adopting.end());
+  Outcome events = piece_events(show, piece);
+  if (events && !events->empty() && piece.index + 1 == piece.count)
+    events->insert(events->end(), adopting.begin(), adopting.end());
   return events;
+}
+
+Outcome handle(const Show::State& show, const Show::ChangePlan& change, TimeMs) {
+  if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
+  if (show.version != change.version || show.upload.digest != change.digest)
+    return refused(Rejection::stale_version);
+  if (show.was_published && (!change.lineage || change.lineage->places < show.plan.places() ||
+                             change.first_added.value_or(show.places()) < show.places()))  // S1
+    return invalid(phrase("The show has changed meanwhile. Save the seating plan again"));
+  Events events{Show::PlanAdopted{change.groups, show.categories, change.lineage}};
+  if (!change.marks.empty()) events.emplace_back(Show::SeatsMarked{change.marks});
+  return checked(&show, std::move(events));
 }
 
 Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
@@ -264,7 +286,7 @@ Outcome handle(const Show::State& show, const Show::TakeDown&, TimeMs now) {
 Outcome handle(const Show::State& show, const Show::MarkSeats& wanted, TimeMs) {
   if (!may(wanted.by, Action::hold_seats, show.seller)) return refused(Rejection::not_owner);
   if (show.stage == Stage::cancelled) return invalid(phrase("A cancelled show cannot be edited"));
-  auto by_seat = marks_by_seat(show.seat_marks(), show.plan.seats());
+  auto by_seat = marks_by_seat(show.seat_marks(), show.plan.places());
   for (const std::uint64_t seat : wanted.seats) {
     if (seat >= by_seat.size())
       return invalid(phrase(
@@ -313,7 +335,8 @@ Outcome events_for_model(const Show::State& show, const Show::Model& model, Time
   if (!events) return events;
   const bool takes_plan = show.takes_plan_of(model);
   if (takes_plan)
-    events->emplace_back(Show::PlanAdopted{model.plan.groups, after(&show, *events).categories});
+    events->emplace_back(
+        Show::PlanAdopted{model.plan.groups, after(&show, *events).categories, model.plan.lineage});
   SeatMarks marks = takes_plan ? model.marks : merged_marks(show, model);
   if (takes_plan ? !marks.empty() : marks != show.seat_marks())
     events->emplace_back(Show::SeatsMarked{std::move(marks)});
@@ -409,6 +432,7 @@ void fold(Show::State& show, const Show::Edited& event) {
     if (event.missed)
       show.notice = Show::Notice{*show.follow_up_at, event.missed->before, event.missed->at};
   }
+  if (event.former_start) show.former_start = event.former_start;
   show.details = event.details;
   show.categories = event.categories;
   show.changed_at = event.at;
@@ -422,6 +446,7 @@ void fold(Show::State& show, const Show::PlanPieceStored& event) {
 void fold(Show::State& show, const Show::PlanAdopted& event) {
   show.plan = std::exchange(show.upload, {});
   show.plan.groups = event.groups;
+  show.plan.lineage = event.lineage;
   show.categories = event.categories;
   show.marks.reset();
 }
@@ -556,13 +581,20 @@ bool Show::State::takes_plan_of(const Model& model) const {
          plan.digest != model.plan.digest;
 }
 
+bool Show::State::lags_behind(const StoredPlan& common, TimeMs now) const {
+  return is_listed() && now < trade_ends_at() && common.lineage && plan.digest != common.digest &&
+         plan.root() == common.root();
+}
+
 std::uint64_t Show::State::places() const {
   const auto end = show_rules::first_of_extras(*this);
-  return end == standing.begin() ? plan.seats() : std::prev(end)->first + std::prev(end)->count;
+  if (end == standing.begin()) return plan.places();
+  return std::max(plan.places(), std::prev(end)->first + std::prev(end)->count);
 }
 
 std::uint64_t Show::State::end_of_places() const {
-  return standing.empty() ? plan.seats() : standing.back().first + standing.back().count;
+  return std::max(plan.places(),
+                  standing.empty() ? 0 : standing.back().first + standing.back().count);
 }
 
 std::optional<std::size_t> Show::CategoryIndex::find(std::string_view name) const {
@@ -605,6 +637,11 @@ std::optional<TimeMs> Show::State::returns_close_at() const {
 
 std::string Show::Details::searchable_text() const {
   return title + ' ' + venue + ' ' + address.value_or("") + ' ' + description;
+}
+
+bool Show::Details::lasts_days() const {
+  constexpr DurationMs night_ms_max = 12 * 3'600'000;
+  return ends_at && *ends_at - starts_at > night_ms_max;
 }
 
 Show::Details Show::Details::moved_to(TimeMs start) const {

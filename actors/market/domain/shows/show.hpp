@@ -1,9 +1,11 @@
 // A show: a dated performance with categories of tickets. Purchases never write to it.
 //
-// A place is what one ticket admits to. Places 0 .. plan.seats() - 1 are the seats in plan order,
-// and general admission places follow. Those of extras start at first_extra_place.
+// A place is what one ticket admits to. At publication the seats have the first places, and general
+// admission follows. What is added later gets new places. Those of extras start at
+// first_extra_place.
 // decide() keeps these invariants:
-//   S1  Once published, places and categories keep their numbers, and none is removed.
+//   S1  Once published, places and categories keep their numbers. No category is removed, and the
+//       place of a removed seat is never used again.
 //   S2  A plan takes effect with its last piece, so an interrupted import changes nothing.
 //   S3  A quota is a category with either seats or a capacity. Other categories may share it.
 //   S4  A change that concerns tickets or orders sets the reminder `follow_up`. The allocator
@@ -98,6 +100,7 @@ struct Show {
     [[nodiscard]] Pricing pricing(const std::optional<ExtraTerms>& extra) const;
     [[nodiscard]] Occasion occasion() const;
     [[nodiscard]] std::string searchable_text() const;
+    [[nodiscard]] bool lasts_days() const;  // longer than one evening or night
     // The doors, the end and the end of the sale move with the start.
     [[nodiscard]] Details moved_to(TimeMs start) const;
   };
@@ -129,13 +132,22 @@ struct Show {
     std::string to;
     bool operator==(const Rename&) const = default;
   };
+  // Of a plan that was changed after a publication. Plans with one root agree on their places.
+  struct Lineage {
+    std::string root;          // a digest
+    std::uint64_t places = 0;  // all that seats have or had are below this
+    bool operator==(const Lineage&) const = default;
+  };
   // The plan's bytes are in events only, because every commit stores the whole state.
   struct StoredPlan {
     std::string digest;
     std::vector<Version> pieces;  // versions of its PlanPieceStored events
     std::vector<SeatGroup> groups;
+    AddedField<Lineage, 14> lineage = {};
     bool operator==(const StoredPlan&) const = default;
     [[nodiscard]] std::uint64_t seats() const;
+    [[nodiscard]] std::uint64_t places() const { return lineage ? lineage->places : seats(); }
+    [[nodiscard]] const std::string& root() const { return lineage ? lineage->root : digest; }
     // The present name of a category that the plan's bytes name.
     [[nodiscard]] std::string category_for(const std::string& name_in_plan) const;
   };
@@ -209,6 +221,7 @@ struct Show {
     std::vector<Category> categories;
     AddedField<bool, 13> follows_up = {};              // S4; ShowService sets it once all nodes can
     AddedField<std::vector<Rename>, 13> renames = {};  // all at once; unknown names are skipped
+    AddedField<bool, 14> notes_move = {};              // set like `follows_up`
     bool operator==(const Edit&) const = default;
   };
   struct StorePlanPiece {  // in order; another plan's first piece abandons this import
@@ -219,6 +232,8 @@ struct Show {
     std::uint64_t count = 0;
     std::string bytes;
     AddedField<SeatMarks, 13> marks = {};  // they replace those of the former plan
+    AddedField<Lineage, 14> lineage = {};
+    AddedField<bool, 14> is_change = {};  // true or empty: ChangePlan adopts it, at any stage
     bool operator==(const StorePlanPiece&) const = default;
   };
   struct MoveTo {              // publish or resume, stop, cancel
@@ -275,8 +290,20 @@ struct Show {
     std::optional<MissedEdit> notice;
     bool operator==(const CatchUp&) const = default;
   };
-  using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind,
-                               TakeDown, MarkSeats, Follow, Announce, SetPicture, CatchUp>;
+  // Adopts the stored pieces. For a published show, only its allocator may send it.
+  struct ChangePlan {
+    static constexpr std::uint16_t since = 14;
+    Version version = 0;  // any other is rejected as stale_version
+    std::string digest;
+    std::vector<SeatGroup> groups;
+    std::optional<Lineage> lineage;
+    std::optional<std::uint64_t> first_added;  // the lowest place that the former plan lacks
+    SeatMarks marks;
+    bool operator==(const ChangePlan&) const = default;
+  };
+  using Command =
+      std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind, TakeDown,
+                   MarkSeats, Follow, Announce, SetPicture, CatchUp, ChangePlan>;
 
   struct Created {
     UserId seller;
@@ -293,6 +320,7 @@ struct Show {
     AddedField<bool, 13> follows_up = {};
     AddedField<std::vector<Rename>, 13> renames = {};
     AddedField<MissedEdit, 13> missed = {};  // of CatchUp
+    AddedField<TimeMs, 14> former_start = {};
     bool operator==(const Edited&) const = default;
   };
   struct PlanPieceStored {
@@ -304,6 +332,7 @@ struct Show {
   struct PlanAdopted {
     std::vector<SeatGroup> groups;
     std::vector<Category> categories;
+    AddedField<Lineage, 14> lineage = {};
     bool operator==(const PlanAdopted&) const = default;
   };
   struct Moved {
@@ -369,6 +398,7 @@ struct Show {
     // Each former name of a category with its present one, for codes. At most categories_max.
     AddedField<std::vector<Rename>, 13> former_names = {};
     AddedField<std::vector<ShowMessage>, 13> messages = {};  // oldest first
+    AddedField<TimeMs, 14> former_start = {};  // before its latest move since publication
     bool operator==(const State&) const = default;
 
     // By its present name, or else by a former one.
@@ -378,6 +408,8 @@ struct Show {
     [[nodiscard]] const SeatMarks& seat_marks() const;
     // It is a draft, has no plan of its own, and lacks that of the model.
     [[nodiscard]] bool takes_plan_of(const Model& model) const;
+    // It is published and not over, and has an earlier state of the production's plan.
+    [[nodiscard]] bool lags_behind(const StoredPlan& common, TimeMs now) const;
     [[nodiscard]] bool is_listed() const { return was_published && stage != Stage::cancelled; }
     // Of a published show. Lowering a capacity removes no place, so check quotas() too.
     [[nodiscard]] std::uint64_t places() const;

@@ -86,10 +86,10 @@ Show::Edit merged_edit(const Show::State& show, const Show::Model& model) {
 
 SeatMarks merged_marks(const Show::State& show, const Show::Model& model) {
   const Show::Model& base = show.origin.value().model;
-  if (show.plan.digest != model.plan.digest) return show.seat_marks();
-  const SeatMarks& former = base.plan.digest == model.plan.digest ? base.marks : SeatMarks{};
+  if (show.plan.root() != model.plan.root()) return show.seat_marks();
+  const SeatMarks& former = base.plan.root() == model.plan.root() ? base.marks : SeatMarks{};
   if (former == model.marks) return show.seat_marks();
-  const std::uint64_t seats = show.plan.seats();
+  const std::uint64_t seats = std::max(show.plan.places(), model.plan.places());
   auto own = marks_by_seat(show.seat_marks(), seats);
   const auto before = marks_by_seat(former, seats);
   const auto after = marks_by_seat(model.marks, seats);

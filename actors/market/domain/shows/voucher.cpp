@@ -30,9 +30,19 @@ Voucher::Decision handle(const State& voucher, const Voucher::Create& create, Ti
 Voucher::Decision handle(const State& voucher, const Voucher::Edit& edit, TimeMs) {
   if (!may(edit.by, Action::manage_show, voucher.seller)) return reject(Rejection::not_owner);
   if (edit.terms.uses_max && !voucher.terms.uses_max) return reject(Rejection::invalid_code);
+  if (voucher.has_sibling(edit.terms.scope())) return reject(Rejection::code_exists);
   if (edit.terms == voucher.terms) return recording({});
   return recording(
       {Voucher::Defined{voucher.seller, voucher.text, edit.terms, voucher.created_at}});
+}
+
+Voucher::Decision handle(const State& voucher, const Voucher::AddSibling& add, TimeMs) {
+  if (voucher.has_sibling(add.scope)) return recording({});
+  if (add.scope == voucher.terms.scope() ||
+      (voucher.siblings && voucher.siblings->size() >= Voucher::siblings_max))
+    return reject(Rejection::code_exists);
+  return recording({Voucher::Defined{voucher.seller, voucher.text, voucher.terms,
+                                     voucher.created_at, add.scope}});
 }
 
 bool has_reserved(const State& voucher, const OrderId& order) {
@@ -82,6 +92,9 @@ void fold(State& voucher, const Voucher::Defined& event) {
   voucher.text = event.text;
   voucher.terms = event.terms;
   voucher.created_at = event.at;
+  if (!event.new_sibling) return;
+  if (!voucher.siblings) voucher.siblings.emplace();
+  voucher.siblings->push_back(*event.new_sibling);
 }
 
 void fold(State& voucher, const Voucher::Reserved& event) {
@@ -119,10 +132,15 @@ Phrase Voucher::Terms::why_not_valid(TimeMs now) const {
   return now < valid_from.value_or(now) ? phrase("This code is not valid yet") : Phrase{};
 }
 
+bool Voucher::State::has_sibling(const Scope& scope) const {
+  return siblings && std::ranges::count(*siblings, scope) > 0;
+}
+
 std::size_t Voucher::State::reserved() const { return reservations.size() + omitted - repeats; }
 
 Voucher::State Voucher::State::summary() const {
-  return {seller, text, terms, created_at, used, {}, repeats, omitted + reservations.size()};
+  return {seller,  text, terms, created_at, used, {}, repeats, omitted + reservations.size(),
+          siblings};
 }
 
 Voucher::Decision Voucher::decide(const State* state, const Command& command, TimeMs now) {

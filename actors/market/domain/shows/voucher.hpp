@@ -6,6 +6,8 @@
 //   V2  A use is reserved before its order is placed. It is released only when that order has ended
 //       unpaid, or can no longer be placed. The reminder `check_uses` stays until that is known.
 // A voucher without a limit counts nothing, so its orders write nothing to it.
+//
+// Vouchers with one text and different scopes are siblings. The first lists the others' scopes.
 #pragma once
 
 #include <cstddef>
@@ -30,6 +32,9 @@ struct Voucher {
   static constexpr std::size_t listed_max = 8;
   // Longer than any append can stall, and than the clocks of two nodes can differ.
   static constexpr DurationMs check_margin_ms = 60'000;
+  static constexpr std::size_t siblings_max = 400;
+
+  using Scope = ShowId;  // or a production's id; all zero for all of the seller's shows
 
   struct Terms {
     // Without either of these two, it is for all of the seller's shows.
@@ -45,6 +50,9 @@ struct Voucher {
     bool is_active = true;
     bool operator==(const Terms&) const = default;
 
+    [[nodiscard]] Scope scope() const {
+      return production ? Scope{production->bytes()} : show.value_or(Scope{});
+    }
     [[nodiscard]] bool is_for(const ShowId& id, const Show::State& state) const;
     // For each of the show's categories, whether the voucher applies to it.
     [[nodiscard]] std::vector<bool> covered_in(const Show::State& state) const;
@@ -91,13 +99,19 @@ struct Voucher {
     ReminderName name = ReminderName::check_uses;
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<Create, Edit, Reserve, Settle, Postpone, Remind>;
+  struct AddSibling {  // rejected as code_exists for the voucher's own scope
+    static constexpr std::uint16_t since = 14;
+    Scope scope;
+    bool operator==(const AddSibling&) const = default;
+  };
+  using Command = std::variant<Create, Edit, Reserve, Settle, Postpone, Remind, AddSibling>;
 
   struct Defined {
     UserId seller;
     std::string text;
     Terms terms;
     TimeMs at = 0;
+    AddedField<Scope, 14> new_sibling = {};
     bool operator==(const Defined&) const = default;
   };
   struct Reserved {  // or postponed
@@ -120,8 +134,10 @@ struct Voucher {
     std::vector<Reservation> reservations;  // in the order of their last events
     std::uint64_t repeats = 0;              // the reservations beyond the first of each order
     std::uint64_t omitted = 0;              // the reservations that a summary leaves out
+    AddedField<std::vector<Scope>, 14> siblings = {};
     bool operator==(const State&) const = default;
 
+    [[nodiscard]] bool has_sibling(const Scope& scope) const;
     [[nodiscard]] std::size_t reserved() const;  // orders
     // The state with only the number of its reservations. The rules below do not accept it.
     [[nodiscard]] State summary() const;

@@ -5,6 +5,7 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/domain/sales/purchase.hpp"
 #include "actors/market/shows/allocation/order_terms.hpp"
+#include "actors/market/shows/show_hosting.hpp"
 
 namespace usher {
 namespace allocation_steps {
@@ -46,6 +47,8 @@ void AllocationBatch::run(Transaction::Done done) {
         transaction_.include<Ticket>(*ticket);
       }
     }
+    if (std::holds_alternative<Allocator::Replan>(request.ask.command))
+      transaction_.include<Show>(stock_->inventory.id());
     const auto* settle = std::get_if<Allocator::Settle>(&request.ask.command);
     if (!settle || is_settled(*settle)) continue;
     // The order and the request that ended it both send one.
@@ -98,6 +101,7 @@ void AllocationBatch::settle_and_plan() {
   follow_tickets();
   plan_offers();
   for (Request& request : requests_) {
+    if (has_replanned_) break;
     if (!request.ask.done) continue;
     const Allocator::Command& command = request.ask.command;
     if (now_ > request.ask.options.deadline &&
@@ -108,6 +112,8 @@ void AllocationBatch::settle_and_plan() {
     } else if (const auto* join = std::get_if<Allocator::JoinList>(&command)) {
       if (owes_offers_) continue;
       request.answer.emplace(plan_join(*join).map([&] { return answer_from_stock(command); }));
+    } else if (const auto* wanted = std::get_if<Allocator::Replan>(&command)) {
+      request.answer.emplace(replan(*wanted).map([&] { return answer_from_stock(command); }));
     } else {
       if (const auto* leave = std::get_if<Allocator::LeaveList>(&command)) plan_leave(leave->buyer);
       request.answer.emplace(answer_from_stock(command));
@@ -140,6 +146,20 @@ void AllocationBatch::stage_and_commit() {
   for (const auto& [waiter, command] : list_changes_)
     static_cast<void>(transaction_.stage<Waiter>(waiter, command, now_));
   transaction_.commit(std::exchange(done_, {}));
+}
+
+// The places of earlier requests are claimed already, and later requests wait for the next batch.
+Answered<void> AllocationBatch::replan(const Allocator::Replan& wanted) {
+  const Inventory& inventory = stock_->inventory;
+  const auto show = transaction_.seen<Show>(inventory.id()).state;
+  if (!inventory.show().was_published || show->plan.digest != inventory.show().plan.digest)
+    return rejected_as(Rejection::stale_version);
+  if (auto free = inventory.check_changeable(wanted.changed); !free || !wanted.change) return free;
+  const Show::Command change = *wanted.change;
+  if (const auto staged = transaction_.stage<Show>(inventory.id(), change, now_); !staged)
+    return rejected_as(staged.error(), Show::objection(show.get(), change));
+  has_replanned_ = true;
+  return {};
 }
 
 // ---- a cancelled show

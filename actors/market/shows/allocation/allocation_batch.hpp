@@ -40,6 +40,8 @@ class AllocationBatch {
   void run(Transaction::Done done);
   // Offers, cancellations or follow-ups remain for another batch.
   [[nodiscard]] bool has_more() const { return has_more_; }
+  // The show has a new plan, so the stock must be read again.
+  [[nodiscard]] bool has_replanned() const { return has_replanned_; }
   [[nodiscard]] static std::size_t tickets_in(const Allocator::Command& command);
 
  private:
@@ -69,6 +71,7 @@ class AllocationBatch {
   [[nodiscard]] std::optional<TicketId> sold_ticket_in(const Allocator::Hold& hold) const;
   void hold_resale(Request& request, const Allocator::Hold& hold, const TicketId& id);
   Answered<void> plan_join(const Allocator::JoinList& join);
+  Answered<void> replan(const Allocator::Replan& wanted);
   void plan_leave(const UserId& buyer);
   void plan(Placement placement);
   [[nodiscard]] bool stage_order(const Placement& placement);
@@ -94,6 +97,7 @@ class AllocationBatch {
   bool ends_follow_up_ = false;
   std::set<std::pair<std::string, std::size_t>> released_;  // buyer and quota of ended holds
   bool has_more_ = false;
+  bool has_replanned_ = false;
   bool owes_offers_ = false;
 };
 

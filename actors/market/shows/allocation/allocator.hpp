@@ -205,8 +205,15 @@ struct Allocator {
     TimeMs link_at = 0;  // as the sender has checked it
     std::optional<Correction> correction = {};
   };
-  using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
-                               LeaveList, ReadPlace, ReadHolds, Clear, Refund, Move, Assign>;
+  // Changes the plan of a published show, unless an order has one of the seats that change.
+  struct Replan {
+    static constexpr std::uint16_t since = 14;
+    std::vector<std::uint64_t> changed;      // see changed_places()
+    std::optional<Show::ChangePlan> change;  // nullopt: it only checks
+  };
+  using Command =
+      std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList, LeaveList,
+                   ReadPlace, ReadHolds, Clear, Refund, Move, Assign, Replan>;
 
   struct State {
     std::optional<Order::State>

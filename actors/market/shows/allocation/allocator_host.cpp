@@ -127,6 +127,7 @@ class AllocatorActor {
   void finish(std::optional<Failure> failure) {
     // Only an allocation batch knows whether a cancellation or a follow-up has more to do.
     has_more_ = !failure && (batch_ ? batch_->has_more() : stock_ != nullptr);
+    if (batch_ && batch_->has_replanned()) is_stale_ = true;
     batch_.reset();
     clearing_.reset();
     const auto previous = std::exchange(idle_stock_, {}).lock();

@@ -34,7 +34,7 @@ std::size_t bytes_of_plan(const SeatPlan& plan) {
   const auto label_bytes = [](const std::string& label) {
     return label.size() > inline_label_max ? label.size() + 16 : 0;
   };
-  std::size_t bytes = plan.seats.capacity() * (sizeof(SeatPlan::Seat) + sizeof(std::uint32_t));
+  std::size_t bytes = plan.seats.capacity() * (sizeof(SeatPlan::Seat) + 3 * sizeof(SeatIndex));
   std::uint32_t category = 0;
   for (const SeatPlan::Seat& seat : plan.seats) {
     const bool is_new_category = std::exchange(category, seat.category) != seat.category;
@@ -50,10 +50,12 @@ std::size_t bytes_of_plan(const SeatPlan& plan) {
 
 Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
     : id_(id), plan_(std::move(plan)), picker_(plan_), plan_bytes_(bytes_of_plan(plan_)) {
-  const std::uint64_t seats = show.plan.seats();
-  free_seats_.assign(seats / 8, '\xff');
-  if (seats % 8 != 0) free_seats_.push_back(static_cast<char>((1U << (seats % 8)) - 1));
-  is_accessible_.resize(plan_.seats.size());
+  const std::uint64_t places = show.plan.places();
+  free_seats_.assign((places + 7) / 8, '\0');
+  for (std::uint64_t place = 0; place < places; ++place)
+    if (is_seat(place) || plan_.seats.empty())
+      free_seats_[place / 8] |= static_cast<char>(1U << (place % 8));
+  is_accessible_.resize(seats_by_place_.size());
   update(std::move(show));
 }
 
@@ -67,7 +69,7 @@ void Inventory::update(Show::State show) {
     categories_[i].capacity = quotas[i].owner == i ? quotas[i].capacity : 0;
   }
   const bool is_draft = show_.stage == Show::Stage::draft;
-  ticket_places_ = is_draft ? plan_.seats.size() : show_.places();
+  ticket_places_ = is_draft ? seats_by_place_.size() : show_.places();
   place_count_ = is_draft ? ticket_places_ : show_.end_of_places();
   if (before.marks == show_.marks) return;
   for (const SeatMarks* marks : {&before.seat_marks(), &show_.seat_marks()})
@@ -78,7 +80,7 @@ void Inventory::update(Show::State show) {
 
 // A free seat is taken out under its old mark, and put back under the new one.
 void Inventory::apply_mark(std::uint64_t seat) {
-  if (seat >= plan_.seats.size()) return;
+  if (!is_seat(seat)) return;
   const SeatMark mark = mark_at(show_.seat_marks(), seat);
   if (places_.get(seat).use == Use::free)
     occupy({seat, quota_at(seat)}, Use::withheld, {show_.seller, {}, 0});
@@ -86,17 +88,21 @@ void Inventory::apply_mark(std::uint64_t seat) {
   if (places_.get(seat).use == Use::withheld && !mark.is_off_sale()) vacate(seat);
 }
 
+const Show::StandingRange* Inventory::standing_at(std::uint64_t place) const {
+  const auto range = std::ranges::partition_point(
+      show_.standing, [place](const auto& each) { return each.first + each.count <= place; });
+  return range != show_.standing.end() && range->first <= place ? &*range : nullptr;
+}
+
 std::size_t Inventory::quota_at(std::uint64_t place) const {
-  if (place < plan_.seats.size()) return plan_.seats[place].category;
-  const auto range =
-      std::partition_point(show_.standing.begin(), show_.standing.end(),
-                           [place](const auto& each) { return each.first + each.count <= place; });
-  INVARIANT(range != show_.standing.end());
+  if (is_seat(place)) return plan_.seats[seat_at(place)].category;
+  const Show::StandingRange* range = standing_at(place);
+  INVARIANT(range != nullptr);
   return range->category;
 }
 
 void Inventory::mark_seat(std::uint64_t seat, bool is_free) {
-  const auto index = static_cast<SeatIndex>(seat);
+  const SeatIndex index = seat_at(seat);
   if (is_accessible_[seat]) {
     std::uint64_t& count = categories_[quota_at(seat)].accessible;
     count = is_free ? count + 1 : count - 1;
@@ -115,7 +121,7 @@ void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
   place.category = static_cast<std::uint16_t>(pick.category);
   place.order = taker.order;
   ++categories_[quota_at(pick.place)].taken;
-  if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
+  if (is_seat(pick.place)) mark_seat(pick.place, false);
   if (use == Use::blocked || use == Use::withheld) return;
   if (pick.place < first_extra_place) place.buyer = count_ticket(taker, use == Use::sold);
   ++(use == Use::held ? categories_[pick.category].held : categories_[pick.category].sold);
@@ -158,7 +164,7 @@ void Inventory::vacate(std::uint64_t index) {
   if (use == Use::free) return;
   Category& quota = categories_[quota_at(index)];
   --quota.taken;
-  if (index < plan_.seats.size())
+  if (is_seat(index))
     mark_seat(index, true);
   else if (index < quota.fresh && !std::exchange(place.is_spare, true))
     quota.spare.push_back(static_cast<std::uint32_t>(index));
@@ -195,7 +201,7 @@ void Inventory::observe_resales(std::uint64_t place, const Ticket::State* ticket
 
 void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
                         const UserId* resale_buyer) {
-  if (place >= place_count_) return;
+  if (place >= place_count_ || !exists(place)) return;
   observe_resales(place, ticket, resale_buyer);
   Place& known = places_.edit(place);
   const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
@@ -216,6 +222,19 @@ void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
   if (ticket->hold && !sale)
     return occupy(pick, Use::held, {ticket->buyer, ticket->hold->order, ticket->hold->deadline});
   occupy(pick, sale && !sale->voided ? Use::sold : Use::blocked, {ticket->buyer, {}, 0});
+}
+
+Answered<void> Inventory::check_changeable(const std::vector<std::uint64_t>& places) const {
+  for (const std::uint64_t place : places) {
+    if (!is_seat(place)) continue;
+    if (const Use use = places_.get(place).use; use == Use::free || use == Use::withheld) continue;
+    return rejected_as(Rejection::ticket_reserved,
+                       phrase("An order for {0} has this seat, so it must keep its name and its "
+                              "category: {1}",
+                              time_phrase(show_.details.starts_at, show_.details.time_zone),
+                              seat_phrase(describe({place, quota_at(place)}))));
+  }
+  return {};
 }
 
 Answered<void> Inventory::check_on_sale(TimeMs now) const {
@@ -346,7 +365,7 @@ bool Inventory::is_held_back(std::uint64_t place) const {
 
 Answered<Inventory::Pick> Inventory::move_target(const TicketId& seat, std::size_t category) const {
   const auto place = place_of(id_, seat);
-  if (!place || *place >= plan_.seats.size())
+  if (!place || !is_seat(*place))
     return rejected_as(Rejection::seat_not_movable,
                        phrase("{0} is not a seat of this show", seat.hex()));
   const std::size_t quota = quota_at(*place);
@@ -365,7 +384,7 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
     const WantedItem& item = hold.items[index];
     if (item.ticket) {
       const auto place = hold.counter ? place_of(id_, *item.ticket) : std::nullopt;
-      const bool releases = place && *place < plan_.seats.size() && is_held_back(*place);
+      const bool releases = place && is_seat(*place) && is_held_back(*place);
       if (releases) vacate(*place);
       const auto pick = chosen(item);
       if (!pick && releases) apply_mark(*place);
@@ -419,7 +438,8 @@ Answered<void> Inventory::take_extras(const std::vector<WantedExtra>& extras, co
 
 Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   const auto index = place_of(id_, *item.ticket);
-  if (!index || *index >= ticket_places_) return rejected_as(Rejection::not_found);
+  if (!index || *index >= ticket_places_ || !exists(*index))
+    return rejected_as(Rejection::not_found);
   const std::size_t quota = quota_at(*index);
   Pick pick{*index, quota};
   if (!item.category.empty()) {
@@ -441,9 +461,12 @@ Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
 }
 
 std::vector<std::uint32_t> Inventory::best(std::size_t quota, std::size_t count, bool together) {
-  if (!show_.categories[quota].capacity)
-    return together ? picker_.take_together(quota, count) : picker_.take_any(quota, count);
   std::vector<std::uint32_t> found;
+  if (!show_.categories[quota].capacity) {
+    found = together ? picker_.take_together(quota, count) : picker_.take_any(quota, count);
+    for (std::uint32_t& seat : found) seat = plan_.place_of(seat);
+    return found;
+  }
   Category& owner = categories_[quota];
   for (; found.size() < count && !owner.spare.empty(); owner.spare.pop_back()) {
     Place& place = places_.edit(owner.spare.back());
@@ -523,8 +546,8 @@ OrderedSeat Inventory::describe(const Pick& pick) const {
   const Show::Category& category = show_.categories[pick.category];
   OrderedSeat seat{ticket_at(id_, pick.place), category.price, category.name};
   seat.capacity = categories_[quota_at(pick.place)].capacity;
-  if (pick.place >= plan_.seats.size()) return seat;
-  const auto index = static_cast<SeatIndex>(pick.place);
+  const SeatIndex index = seat_at(pick.place);
+  if (index == no_seat) return seat;
   seat.section = plan_.section_of(index);
   seat.row = plan_.row_of(index).label;
   seat.number = plan_.seats[index].label;

@@ -51,6 +51,8 @@ class Inventory {
   // The seat that a ticket of this category would have after a move. It changes nothing.
   [[nodiscard]] Answered<Pick> move_target(const TicketId& seat, std::size_t category) const;
 
+  // No order may have, or get back, any of these seats.
+  [[nodiscard]] Answered<void> check_changeable(const std::vector<std::uint64_t>& places) const;
   [[nodiscard]] Answered<void> check_on_sale(TimeMs now) const;
   [[nodiscard]] Answered<void> check_limit(const UserId& buyer, std::uint64_t more) const;
   // The limits on the buyer of a new order of `count` tickets.
@@ -131,6 +133,15 @@ class Inventory {
   };
 
   [[nodiscard]] Buyer counts_of(const std::string& buyer) const;
+  [[nodiscard]] SeatIndex seat_at(std::uint64_t place) const {
+    return place < seats_by_place_.size() ? seats_by_place_[place] : no_seat;
+  }
+  [[nodiscard]] bool is_seat(std::uint64_t place) const { return seat_at(place) != no_seat; }
+  [[nodiscard]] const Show::StandingRange* standing_at(std::uint64_t place) const;
+  // False for a seat that was removed.
+  [[nodiscard]] bool exists(std::uint64_t place) const {
+    return is_seat(place) || standing_at(place) != nullptr;
+  }
   [[nodiscard]] std::size_t quota_at(std::uint64_t place) const;
   void occupy(const Pick& pick, Use use, const Taker& taker);
   void vacate(std::uint64_t index);
@@ -153,6 +164,7 @@ class Inventory {
   Show::State show_;
   Show::CategoryIndex index_{show_.categories};
   SeatPlan plan_;
+  std::vector<SeatIndex> seats_by_place_ = plan_.seats_by_place();
   SeatPicker picker_;
   std::uint64_t place_count_ = 0;
   std::uint64_t ticket_places_ = 0;
@@ -160,7 +172,7 @@ class Inventory {
   SparseArray<Place> places_;
   std::vector<Category> categories_;
   std::string free_seats_;           // see Availability
-  std::vector<bool> is_accessible_;  // by seat
+  std::vector<bool> is_accessible_;  // by place
   Buyers buyers_;
   BuyerTies ties_;
   std::unordered_map<OrderId, LiveOrder> live_orders_;

@@ -16,6 +16,7 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
   if (show.stage == Show::Stage::draft) return std::make_shared<Stock>(id, show, SeatPlan{});
   // The orders that are paid later are counted only if the show offered that when it was read.
   if (known && known->inventory.show().stage != Show::Stage::draft &&
+      known->inventory.show().plan.digest == show.plan.digest &&
       (!show.details.pay_later || known->inventory.show().details.pay_later)) {
     known->inventory.update(show);
     return known;

@@ -35,8 +35,8 @@ struct Stock {
 };
 
 // Both block on the disk.
-// Null if the show does not exist. Updates `known`, if it is of a published show, instead of
-// reading all tickets again.
+// Null if the show does not exist. Updates `known`, if it is of a published show with the same
+// plan, instead of reading all tickets again.
 [[nodiscard]] Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber shard,
                                                           const ShowId& id,
                                                           std::shared_ptr<Stock> known);

@@ -6,7 +6,9 @@
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/shows/allocation/replanning.hpp"
 #include "actors/market/shows/plan_transfer.hpp"
+#include "actors/market/shows/show_service.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {
@@ -38,12 +40,36 @@ Task<bool> may_publish(Invocation call, Seen<Show> date, std::string organizer) 
   co_return co_await is_approved_as(call, show.seller, organizer);
 }
 
+Task<> read_plan(Invocation call, Run& run) {
+  const Show::StoredPlan& plan = run.production.state->show.plan;
+  if (run.plan_digest == plan.digest) co_return {};
+  run.plan_bytes = co_await model_plan_bytes(call, run.id, plan);
+  run.plan_digest = plan.digest;
+  co_return {};
+}
+
+// A date that cannot take the change keeps its plan, and the seller is shown that.
+Task<> change_plan(Invocation call, Run& run, ShowId id, Seen<Show> date) {
+  co_await read_plan(call, run);
+  auto former = co_await call.market.shows.plan_bytes(id, date.state->plan);
+  const auto change = std::make_shared<PlanChange>();
+  const std::function<void()> compare = [change, date, old = std::move(former),
+                                         production = run.production, bytes = run.plan_bytes] {
+    *change = change_for_date(*date.state, old, production.state->show.plan, bytes);
+  };
+  const std::string client = "seating plans";
+  co_await call.market.shows.compute(client, compare);
+  const auto applied = co_await attempt(
+      apply_change(call, change_show, /*is_show=*/true, id, date.state->seller, *change));
+  if (applied || is(applied.error(), Rejection::ticket_reserved) ||
+      is(applied.error(), Rejection::invalid_show))
+    co_return {};
+  co_return applied;
+}
+
 Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
   const Show::State& model = run.production.state->show;
-  if (run.plan_digest != model.plan.digest) {
-    run.plan_bytes = co_await model_plan_bytes(call, run.id, model.plan);
-    run.plan_digest = model.plan.digest;
-  }
+  co_await read_plan(call, run);
   const Show::StorePlanPiece head{model.seller, model.plan.digest, {}, 0, 0, {}};
   co_return co_await store_plan(call, change_show, show, head, run.plan_bytes,
                                 /*awaits_follow=*/true);
@@ -71,7 +97,9 @@ Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date d
   }
   if (show.state->takes_plan_of(follow.model)) co_await send_plan(call, run, date.show);
   const Show::Command following = std::move(follow);
-  co_await change_show(call, date.show, following);
+  const auto followed = co_await change_show(call, date.show, following);
+  if (followed.state->lags_behind(state.show.plan, call.market.now()))
+    co_await change_plan(call, run, date.show, followed);
   const Production::Command finish = Production::FinishDate{date.show, state.revision};
   co_return co_await call.market.productions.ask(run.id, finish, call.ask_options());
 }

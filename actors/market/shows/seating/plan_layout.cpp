@@ -9,6 +9,8 @@
 #include <tuple>
 #include <utility>
 
+#include "base/text.hpp"
+
 namespace usher {
 namespace plan_layout {
 namespace {
@@ -153,11 +155,17 @@ void follow_curve(Seats& seats) {
 void normalize(PlanDraft& draft) {
   std::vector<double> gaps;
   for (auto& row : draft.rows) {
+    if (draft.is_drawn) break;
     put_in_order(row.seats);
     if (draft.has_y) follow_curve(row.seats);
     for (const double gap : gaps_of(row.seats)) gaps.push_back(gap);
   }
-  const double unit = draft.counts_seats ? 1 : typical_gap(std::move(gaps));
+  double unit = draft.counts_seats ? 1 : typical_gap(std::move(gaps));
+  if (draft.is_drawn) unit = SeatPlan::pitch;
+  for (auto& [area, section] : draft.areas) {
+    for (double* length : {&area.x, &area.y, &area.width, &area.height}) *length /= unit;
+    for (auto& corner : area.corners) corner = {corner.x / unit, corner.y / unit};
+  }
   std::vector<double> next_y(draft.sections.size());
   for (auto& row : draft.rows) {
     for (auto& seat : row.seats) {
@@ -168,7 +176,23 @@ void normalize(PlanDraft& draft) {
   }
 }
 
-// Sections that each count from their own corner are arranged in a roughly square hall.
+enum class Side { left, middle, right };
+
+Side side_named(const std::string& section) {
+  std::string words = ' ' + folded(section) + ' ';
+  std::ranges::replace_if(
+      words, [](char c) { return std::string_view{"(),-/"}.find(c) != std::string::npos; }, ' ');
+  const auto has = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::any_of(names, [&](auto name) { return words.find(name) != words.npos; });
+  };
+  const bool is_left = has({" left ", " links ", " linke ", " linker ", " gauche "});
+  const bool is_right = has({" right ", " rechts ", " rechte ", " rechter ", " droite "});
+  if (is_left == is_right) return Side::middle;
+  return is_left ? Side::left : Side::right;
+}
+
+// Sections that each count from their own corner are arranged in a roughly square hall. Those that
+// are named after a side stand on that side of the others.
 void separate_sections(PlanDraft& draft) {
   std::vector<Box> boxes(draft.sections.size());
   for (const auto& row : draft.rows) boxes[row.section].cover(row.seats);
@@ -178,19 +202,32 @@ void separate_sections(PlanDraft& draft) {
     corners.emplace(box.left, box.top);
     area += (box.width() + section_distance) * (box.height() + section_distance);
   }
-  if (draft.has_y && corners.size() == boxes.size()) return;
+  if (draft.is_drawn || (draft.has_y && corners.size() == boxes.size())) return;
 
   const double width = std::max(hall_width_min, 1.2 * std::sqrt(area));
-  std::vector<std::pair<double, double>> shifts;
-  double x = 0, y = 0, bottom = 0;
-  for (const Box& box : boxes) {
-    if (x > 0 && x + box.width() > width) {
-      x = 0;
-      y = bottom + section_distance;
+  std::vector<Side> sides(boxes.size());
+  std::ranges::transform(draft.sections, sides.begin(), side_named);
+  std::vector<std::pair<double, double>> shifts(boxes.size());
+  double right = 0;
+  for (const Side side : {Side::left, Side::middle, Side::right}) {
+    const double left = right;
+    double x = 0, y = 0, bottom = 0;
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
+      if (sides[i] != side) continue;
+      const Box& box = boxes[i];
+      if (x > 0 && (side != Side::middle || x + box.width() > width)) {
+        x = 0;
+        y = bottom + section_distance;
+      }
+      shifts[i] = {left + x - box.left, y - box.top};
+      x += box.width() + section_distance;
+      right = std::max(right, left + x);
+      bottom = std::max(bottom, y + box.height());
     }
-    shifts.emplace_back(x - box.left, y - box.top);
-    x += box.width() + section_distance;
-    bottom = std::max(bottom, y + box.height());
+  }
+  for (auto& [shape, section] : draft.areas) {
+    shape.x += shifts[section].first;
+    shape.y += shifts[section].second;
   }
   for (auto& row : draft.rows)
     for (auto& seat : row.seats) {
@@ -221,7 +258,34 @@ double aisle_width(const PlanDraft& draft, const std::vector<double>& gaps, doub
 }
 
 std::int32_t coordinate(double seats) {
-  return static_cast<std::int32_t>(std::lround(std::min(seats, extent_max) * SeatPlan::pitch));
+  const double bounded = std::clamp(seats, -extent_max, extent_max);
+  return static_cast<std::int32_t>(std::lround(bounded * SeatPlan::pitch));
+}
+
+SeatPlan::Area placed(const PlanArea<double>& area, const Box& hall) {
+  SeatPlan::Area on_map{area.kind,
+                        area.text,
+                        area.is_round,
+                        coordinate(area.x - hall.left),
+                        coordinate(area.y - hall.top),
+                        coordinate(area.width),
+                        coordinate(area.height),
+                        area.rotation,
+                        area.capacity};
+  for (const auto& corner : area.corners)
+    on_map.corners.push_back({coordinate(corner.x), coordinate(corner.y)});
+  return on_map;
+}
+
+// A drawing has no order of rows, so the best are those whose middle is nearest to the stage.
+void rank_rows(PlanDraft& draft) {
+  const auto stage = std::ranges::find(draft.areas, AreaKind::stage,
+                                       [](const PlanDraft::Area& area) { return area.shape.kind; });
+  if (stage == draft.areas.end()) return;
+  std::ranges::stable_sort(draft.rows, {}, [&](const PlanDraft::Row& row) {
+    const PlanDraft::Seat& middle = row.seats[row.seats.size() / 2];
+    return std::hypot(middle.x - stage->shape.x, middle.y - stage->shape.y);
+  });
 }
 
 }  // namespace
@@ -230,6 +294,7 @@ std::int32_t coordinate(double seats) {
 SeatPlan lay_out(PlanDraft draft) {
   plan_layout::normalize(draft);
   plan_layout::separate_sections(draft);
+  if (draft.is_drawn) plan_layout::rank_rows(draft);
   plan_layout::Box hall;
   for (const auto& row : draft.rows) hall.cover(row.seats);
   const auto widest = plan_layout::widest_seats(draft);
@@ -247,8 +312,10 @@ SeatPlan lay_out(PlanDraft draft) {
                             plan_layout::coordinate(seat.x - hall.left),
                             plan_layout::coordinate(seat.y - hall.top),
                             i > 0 && gaps[i - 1] < aisle});
+      if (draft.is_drawn) plan.places.push_back(seat.place);
     }
   }
+  for (const auto& area : draft.areas) plan.areas.push_back(plan_layout::placed(area.shape, hall));
   return plan;
 }
 

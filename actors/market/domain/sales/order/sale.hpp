@@ -62,6 +62,13 @@ struct OrderSaleMessages : OrderModel {
     UserId by;
     bool operator==(const Cancel&) const = default;
   };
+  // The buyer wants to pay in another way. The payment is declined once its intent is cancelled.
+  struct LeaveChallenge {
+    static constexpr std::uint16_t since = 14;
+    UserId by;
+    PaymentId payment;
+    bool operator==(const LeaveChallenge&) const = default;
+  };
   struct Remind {
     ReminderName name;
     bool operator==(const Remind&) const = default;
