@@ -78,15 +78,21 @@ class Client:
         return sorted(mails, key=lambda mail: str(mail["Message-ID"]))
 
 
-# Like an added field, this line is in no mail of a release. tests/office checks its value.
-ORDER_NUMBER = re.compile(r"(The order number is|Die Bestellnummer lautet) \d{5}-\d{5}\.\r\n")
+# Like added fields, these are in nothing that a release sent. tests/office checks their values.
+ADDED_LINES = re.compile(r"(The order number is|Die Bestellnummer lautet) \d{5}-\d{5}\.\r\n"
+                         r"|(Your seats|Ihre Plätze):\r\n(- .*\r\n)+"
+                         r"|(The link also has your invoice"
+                         r"|Unter dem Link finden Sie auch Ihre Rechnung)\.\r\n")
+ADDED_FILE = "show.ics"
+ADDED_FILE_NAME = re.compile(r"filename\*=\S+; ")
 
 
 def read_mail(file: Path) -> dict[str, Any]:
     mail: Any = email.message_from_bytes(file.read_bytes(), policy=email.policy.default)
     return {**{name: str(mail[name]) for name in ("Message-ID", "To", "Subject")},
-            "text": ORDER_NUMBER.sub("", mail.get_body("plain").get_content()),
-            "files": [part.get_filename() for part in mail.iter_attachments()]}
+            "text": ADDED_LINES.sub("", mail.get_body("plain").get_content()),
+            "files": [part.get_filename() for part in mail.iter_attachments()
+                      if part.get_filename() != ADDED_FILE]}
 
 
 def response_of(answer: Answer) -> dict[str, Any]:
@@ -94,7 +100,8 @@ def response_of(answer: Answer) -> dict[str, Any]:
     kind = answer.headers.get_content_type()
     text = answer.text[:len("%PDF")] if kind == "application/pdf" else answer.text
     return {"status": answer.status, "body": answer.json if kind == "application/json" else text,
-            "headers": {name: answer.headers[name] for name in HEADERS if name in answer.headers}}
+            "headers": {name: ADDED_FILE_NAME.sub("", answer.headers[name])
+                        for name in HEADERS if name in answer.headers}}
 
 
 def differences(old: Any, new: Any, varies: list[str],

@@ -2,6 +2,7 @@
 import gzip
 import json
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -59,7 +60,10 @@ class Copies(TheatreCase):
 
     def assert_as_recorded(self, node, restored=False):
         self.connect(node)
-        self.assertEqual(self.shop.sent_mail(self.program.folder), self.recorded["mail"])
+        # A reader with a language is no longer told the zone of the venue's own times.
+        zone = re.compile(r"^((?:Wann|Einlass|Ende): .*) \(Europe/Berlin\)", re.MULTILINE)
+        mails = [mail | {"text": zone.sub(r"\1", mail["text"])} for mail in self.recorded["mail"]]
+        self.assertEqual(self.shop.sent_mail(self.program.folder), mails)
         self.assertEqual(self.shop.logo().hex(), self.shop.names["logo"])
         for old in self.recorded["reads"]:
             if restored and "/events" in old["request"][1]:  # a restore voids cursors

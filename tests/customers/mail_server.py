@@ -31,17 +31,19 @@ class Mail:
     pdf: bytes
     headers: dict[str, str]
     html: str
+    calendar: str
 
 
 def parse(raw: bytes, recipient: str = "") -> Mail:
     parse_bytes: Any = email.message_from_bytes
     message = parse_bytes(raw, policy=POLICY)
-    pdf = b"".join(part.get_content() for part in message.iter_attachments())
+    files = {part.get_content_type(): part.get_content() for part in message.iter_attachments()}
+    pdf = files.get("application/pdf", b"")
     html = message.get_body(("html",))
     return Mail(recipient or str(message["To"]), str(message["Subject"]),
                 message.get_body(("plain",)).get_content(), pdf,
                 {name: str(value) for name, value in message.items()},
-                html.get_content() if html else "")
+                html.get_content() if html else "", files.get("text/calendar", ""))
 
 
 class MailServer:

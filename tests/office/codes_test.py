@@ -35,6 +35,20 @@ class Codes(CodeShop):
             self.seller.refund(tickets[line["id"]])
             self.assertEqual(self.ann.refunded(tickets[line["id"]]), refunded)
 
+    def test_one_text_can_have_other_terms_for_each_show(self):
+        shows = [self.seller.publish(price=10) for _ in range(3)]
+        codes = [self.code(code="EARLY", showId=show, percentOff=percent)
+                 for show, percent in zip(shows, (10, 20))]
+        self.assertEqual(self.seller.call("POST", "codes", code="early", showId=shows[1],
+                                          percentOff=5).status, 409)
+        self.restart()
+        orders = [self.order(self.ann, show, code="early") for show in shows]
+        self.assertEqual([order.json.get("discount") for order in orders], [1, 2, None])
+        self.assertEqual([self.uses(code) for code in codes], [[0, 1], [0, 1]])
+        self.code(code="EARLY", percentOff=50)
+        self.assertEqual([self.order(self.ben, show, code="EARLY").json["discount"]
+                          for show in shows], [1, 2, 5])
+
     def test_the_link_preview_of_a_free_seat_has_no_discounted_price(self):
         page = self.program.folder / "page"
         page.mkdir()

@@ -48,6 +48,8 @@ UNVERSIONED = {
         "createVisitor createGuestOrder createGift resendTickets",
     "It is an action on a gift or on the shop's identity, which show no version.":
         "acceptGift setShop setLegalPage setLogo removeLogo",
+    "A hall has a tag instead, and the list of sites shows no version.":
+        "saveHall deleteHall setSites",
     "It is an action on an organisation or a production, which show no version.":
         "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
         "unblockOrganisation addDates publishProduction stopProduction cancelProduction "

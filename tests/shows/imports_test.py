@@ -117,6 +117,27 @@ class Imports(ShopTest):
                 self.upload(header + CLEAN[CLEAN.index("\n"):])
                 self.assertEqual(self.seats(), SEATS)
 
+    def test_a_list_without_categories_gets_the_only_one(self):
+        self.create()
+        self.upload("row,seat\nA,1\n")
+        self.assertEqual(self.seats(), [("", "A", "1", "Stalls", 20)])
+        self.upload("level,section,row,seat\nUpper,Left,A,1\nLower,Left,A,1\n")
+        self.assertEqual([seat[0] for seat in self.seats()], ["Upper Left", "Lower Left"])
+
+    def test_the_preview_asks_for_the_price_of_seats_without_a_category(self):
+        self.create()
+        plan = pretix(A=[(1, 0, 0), (2, 10, 0)])
+        del plan["zones"][0]["rows"][0]["seats"][1]["category"]
+        self.assertEqual([(each["name"], each["seats"]) for each in self.preview(plan)["categories"]],
+                         [("Stalls", 1), ("No category", 1)])
+
+    def test_a_section_named_after_a_side_is_drawn_on_that_side(self):
+        self.create()
+        names = ["Right side", "Stalls", "Left side"]
+        plan = self.preview("section,row,seat\n" + "".join(f"{name},A,1\n" for name in names))["plan"]
+        rows = sorted(plan["rows"], key=lambda row: row["lines"][0]["x"])
+        self.assertEqual([plan["sections"][row["section"]] for row in rows], names[::-1])
+
     def test_an_alias_does_not_change_a_file_with_standard_names(self):
         self.create()
         for title in ["Number", "Area", "Level", "Reihe", "Cost", "Kategorie", "Seat ID"]:

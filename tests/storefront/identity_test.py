@@ -95,7 +95,7 @@ class Languages(OfficeShop):
         guest = Guest(self.node, GERMAN)
         show = self.seller.publish(startsAt="2037-03-04T19:30", timeZone="Europe/Berlin", taxRate=7)
         [ticket] = guest.book(show)
-        self.assertIn("Wann: Mi., 4. März 2037, 19:30 (Europe/Berlin)",
+        self.assertIn("Wann: Mi., 4. März 2037, 19:30\r\n",
                       self.only_mail(guest, "Ihr Ticket").text)
         self.assertRegex(self.printed(self.documents(ticket["orderId"], 1)[0], guest),
                          "Rechnung .* Gesamt .*20,00 €")
