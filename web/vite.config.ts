@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { catalogues, chunkName } from './scripts/catalogues';
 import { earlyScripts } from './scripts/earlyScripts';
+import { embedScript } from './scripts/embedScript';
 import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
 import { sharedChunkOf } from './scripts/sharedChunks';
@@ -15,7 +16,7 @@ const macros = (file: string, mode: string) => ({
 });
 
 export default defineConfig(({ mode }) => ({
-  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), earlyScripts(), offlineWorker(), precompress()],
+  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), earlyScripts(), offlineWorker(), embedScript(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {

@@ -154,6 +154,7 @@ test('sign up, sell, and see it listed', async () => {
   await ada.page.getByLabel('Price', { exact: true }).fill('19.99');
   await ada.page.getByRole('button', { name: 'List it for sale' }).click();
   await ada.page.getByRole('heading', { level: 1, name: 'Opera about a Lighthouse' }).waitFor();
+  await ada.page.getByText('Paper trail').click();
   await ada.page.getByText('Listed for $19.99').waitFor();
   await ada.page.getByRole('link', { name: 'For sale', exact: true }).click();
   await ada.page.getByRole('article').filter({ hasText: 'Opera about a Lighthouse' }).getByText('Your ticket').waitFor();

@@ -37,7 +37,7 @@ test.skipIf(forReadme)('pictures of what passes soon', async () => {
       const order = await client.order(ticket.id);
       await ada.goto(`/orders/${order.id}`);
       await ada.page.getByText('Time ran out', { exact: true }).waitFor();
-      await ada.page.getByText('Cancelled: time ran out').waitFor();
+      await ada.page.getByText('Cancelled: time ran out').waitFor({ state: 'attached' });
       await client.pay((await client.order(ticket.id)).id); // the next picture is of an empty house
       return ada.page;
     }],

@@ -26,7 +26,7 @@ const online = { kept: 2 * (prices['Parkett vorne'] - members_discount + booking
 const cash = { kept: 3 * (prices['Parkett hinten'] + booking_fee), cancelled: 2 * (prices['Balkon vorne'] + booking_fee) };
 const payouts = { theatre: online.kept - commissionOn(online.kept), reseller: resale_price - commissionOn(resale_price) };
 
-const [first_night, second_night, postponed_night] = ['Thu 05 Sep 2047, 19:30', 'Fri 06 Sep 2047, 19:30', 'Sun 29 Sep 2047, 19:30'];
+const [first_night, second_night, postponed_night] = ['Thu, Sep 5, 2047, 7:30 PM', 'Fri, Sep 6, 2047, 7:30 PM', 'Sun, Sep 29, 2047, 7:30 PM'];
 // Small windows cost the least to run.
 const phone = { viewport: { width: 390, height: 600 } };
 const day_ms = 86_400_000;

@@ -99,7 +99,7 @@ test.runIf(is_long_run)('a seller in another zone enters rows on a phone, and th
   await press(page, 'Save changes');
   await sees(page, 'Saved.');
   await press(page, 'Publish');
-  await sees(page, 'opens on Fri 01 Mar 2047, 10:00 (Asia/Kolkata)');
+  await sees(page, 'opens on Fri, Mar 1, 2047, 10:00 AM (Kolkata time)');
   expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ saleOpensAtUtc: '2047-03-01T04:30:00.000Z' });
 });
 
@@ -187,7 +187,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await sees(guest.page, 'Sold out');
   await inspect(guest.page, 'shows-phone-sold-out');
   await guest.goto(`/orders/${held.id}`);
-  await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
+  await sees(guest.page, 'Fri, Jun 14, 2047, 7:30 PM (Kolkata time) · Hall');
   await inspect(guest.page, 'shows-phone-checkout');
   await seller.goto(`/shows/${first}/manage?tab=unpaid`);
   await press(seller.page, `End the reservation of order ${held.id}`);
@@ -206,21 +206,21 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
 
   const { page } = seller;
   await seller.goto('/door');
-  await page.getByRole('button', { name: /14 Jun/ }).waitFor();
+  await page.getByRole('button', { name: /Jun 14/ }).waitFor();
   await inspect(page, 'shows-phone-door-choice');
-  for (const choice of [/14 Jun/, 'Tickets without a show']) {
+  for (const choice of [/Jun 14/, 'Tickets without a show']) {
     await page.getByRole('button', { name: choice }).click();
     await page.getByLabel('Ticket code').fill(pass?.code ?? '');
     await press(page, 'Check');
-    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat 15 Jun 2047, 19:30.*Hall/);
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat, Jun 15, 2047, 7:30 PM.*Hall/);
     await page.getByRole('link', { name: 'Choose another show' }).click();
   }
-  await page.getByRole('button', { name: /15 Jun/ }).click();
+  await page.getByRole('button', { name: /Jun 15/ }).click();
   await sees(page, 'Offline list: 1 sold');
   await page.getByLabel('Door reference').fill(pass?.reference ?? '');
   await press(page, 'Look up');
   await press(page, 'Admit');
-  await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted\s+.*15 Jun 2047/);
+  await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted\s+.*Jun 15, 2047/);
   await inspect(page, 'shows-phone-door');
 });
 

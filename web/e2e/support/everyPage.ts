@@ -102,6 +102,9 @@ export async function everyPage(house: House): Promise<Tour> {
   const nights = { title: 'The Tempest', venue: 'Main Stage', timeZone: 'Europe/Berlin', dates: ['2047-09-05T19:30', '2047-09-06T19:30', '2047-09-08T15:00'], categories: [{ name: 'Floor', price: 30, capacity: 80 }] };
   const production = await me.send('POST', '/api/productions', nights);
   await me.send('POST', `/api/productions/${production.id}/publish`);
+  const slots = [3, 4, 10, 11].flatMap((day) => [10, 12, 14, 16].map((hour) => `2047-09-${String(day).padStart(2, '0')}T${hour}:00`));
+  const museum = await me.send<Made & { userId: string }>('POST', '/api/productions', { ...nights, title: 'Guided Tour', dates: slots });
+  await me.send('POST', `/api/productions/${museum.id}/publish`);
 
   const charge = async () => {
     const order = await me.order((await seller.sell('The Slowest Bank in Town', 15)).id);
@@ -208,7 +211,13 @@ export async function everyPage(house: House): Promise<Tour> {
         await page.getByText('Password must be').waitFor();
       },
     },
-    { name: 'production', who: 'stranger', path: `/productions/${production.id}`, shows: 'Times in Europe/Berlin' },
+    { name: 'production', who: 'stranger', path: `/productions/${production.id}`, shows: 'Berlin time' },
+    { name: 'production-calendar', who: 'stranger', path: `/productions/${museum.id}`, shows: 'September 2047' },
+    { name: 'production-calendar-manage', who: 'ada', path: `/productions/${museum.id}/manage`, shows: '0 of 80' },
+    { name: 'embedded', who: 'stranger', path: `/embed/${museum.userId}`, shows: 'The Tempest' },
+    { name: 'website', who: 'ada', path: '/website', shows: 'Addresses of your sites' },
+    { name: 'halls', who: 'ada', path: '/halls', shows: 'No halls yet' },
+    { name: 'hall', who: 'ada', path: '/halls/new', shows: 'Name of the hall', then: (page) => page.getByRole('button', { name: 'Add: Block of rows' }).click() },
     { name: 'production-new', who: 'ada', path: '/productions/new', shows: 'A series of dates', then: (page) => page.getByRole('button', { name: 'Add a single date' }).click() },
     { name: 'production-manage', who: 'ada', path: `/productions/${production.id}/manage`, shows: '0 of 80' },
     { name: 'production-prices', who: 'ada', path: `/productions/${production.id}/manage?tab=prices`, shows: 'Categories and prices' },
@@ -254,7 +263,11 @@ export async function everyPage(house: House): Promise<Tour> {
     await page.unrouteAll();
     await place.first?.(page);
     await visitor.goto(place.again ? await place.again() : place.path);
-    await page.locator('main').getByText(place.shows).first().waitFor();
+    const awaited = page.locator('main').getByText(place.shows).first();
+    await awaited.waitFor({ state: 'attached' });
+    const history = page.locator('details:not([open])', { has: page.getByRole('listitem', { includeHidden: true }).getByText(place.shows) });
+    if ((await history.count()) > 0) await history.locator('summary').click();
+    await awaited.waitFor();
     await place.then?.(page);
     await page.evaluate(() => document.fonts.ready.then(() => undefined));
     return visitor;

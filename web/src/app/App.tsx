@@ -4,6 +4,7 @@ import { msg } from '@lingui/core/macro';
 import { I18nProvider } from '@lingui/react';
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { Suspense } from 'react';
+import { isEmbedded } from '@/lib/embedded';
 import { patiently } from '@/lib/patiently';
 import { wayIn } from '@/lib/router';
 import { CrashBoundary } from './CrashBoundary';
@@ -28,9 +29,11 @@ const manage = () => import('./pages/organiser/ManageShowPage');
 const office = () => import('./pages/organiser/office');
 const orders = () => import('./pages/organiser/orders/OrderPages');
 const door = () => import('./pages/organiser/DoorPage');
+const halls = () => import('./pages/organiser/HallPages');
 const production = () => import('./pages/organiser/ManageProductionPage');
 
 const ListPage = early(list, 'ListPage');
+const EmbeddedShop = later(() => import('./EmbeddedShop'), 'EmbeddedShop');
 const LegalPage = later(() => import('./pages/LegalPage'), 'LegalPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
@@ -78,6 +81,9 @@ const routes: Route[] = [
   ['/office/orders/:id', 'organiser', later(orders, 'StaffOrderPage')],
   ['/door/guests', 'organiser', later(door, 'GuestListPage')],
   ['/auth/link', 'buyer', later(account, 'LinkPage')],
+  ['/halls', 'organiser', later(halls, 'HallsPage'), { rank: 12, label: msg`Halls`, group: groups.settings, needs: 'edit' }],
+  ['/halls/:id', 'organiser', later(halls, 'HallPage')],
+  ['/website', 'organiser', later(() => import('./pages/organiser/WebsitePage'), 'WebsitePage'), { rank: 13, label: msg`Your website`, group: groups.settings, needs: 'edit' }],
 ];
 
 export function App({ client }: { client: QueryClient }) {
@@ -86,7 +92,7 @@ export function App({ client }: { client: QueryClient }) {
       <I18nProvider i18n={i18n}>
         <CrashBoundary>
           <Suspense fallback={null}>
-            <Frame routes={routes} />
+            {isEmbedded() ? <EmbeddedShop /> : <Frame routes={routes} />}
           </Suspense>
         </CrashBoundary>
       </I18nProvider>

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { guestToken } from '@/lib/guest';
 import { ErrorNotice } from './Notice';
 
-export function OwnFile({ href, name, children }: { href: string; name: string; children: ReactNode }): ReactNode {
-  const { mutate, error } = useMutation({ mutationFn: async () => (await import('@/lib/download')).saveFile(href, `${name}.pdf`, { Authorization: `Bearer ${guestToken()}` }) });
+export function OwnFile({ href, children }: { href: string; children: ReactNode }): ReactNode {
+  const { mutate, error } = useMutation({ mutationFn: async () => (await import('@/lib/download')).saveFile(href, { Authorization: `Bearer ${guestToken()}` }) });
   return (
     <>
       <a

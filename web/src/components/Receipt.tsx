@@ -13,11 +13,11 @@ export interface ReceiptLine {
 export function Receipt(props: { title: string; lead?: string; lines: ReceiptLine[]; children?: ReactNode }) {
   return (
     <section className={css.wrap} aria-label={props.title}>
-      <div className={css.receipt}>
-        <div>
+      <details className={css.receipt}>
+        <summary>
           <h2>{props.title}</h2>
-          {props.lead && <p className={css.lead}>{props.lead}</p>}
-        </div>
+        </summary>
+        {props.lead && <p className={css.lead}>{props.lead}</p>}
         <ol className={css.lines}>
           {props.lines.map((line) => (
             <li key={line.version} data-event={line.event}>
@@ -29,7 +29,7 @@ export function Receipt(props: { title: string; lead?: string; lines: ReceiptLin
           ))}
         </ol>
         {props.children}
-      </div>
+      </details>
     </section>
   );
 }

@@ -1,44 +1,71 @@
 // Chooses one of the organisation's shows.
 import { t } from '@lingui/core/macro';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { serverNow } from '@/lib/clock';
 import { isolated } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { type Pages, rowsIn, type Schemas, useOwnPages } from '@/lib/office';
+import { useConfig } from '@/lib/session';
 import { wallClock } from '@/lib/venueTime';
+import { localDay, ownZone } from '@/lib/zones';
+import { Field } from './Field';
 import { NextPage } from './Loading';
 import { ErrorNotice } from './Notice';
 import { Select } from './Select';
 
 type Show = Schemas['Show'];
+export type ListedShow = Pick<Show, 'id' | 'title' | 'status' | 'startsAt' | 'startsAtUtc' | 'endsAtUtc'>;
+
+const menu_shows_max = 40;
 
 interface Props {
   label: string;
   none: string; // the option for no show
   value: string;
   chosen?: Show; // it is listed even if its page has not been read
-  offers?: (show: Show) => boolean;
+  offers?: (show: ListedShow) => boolean;
   onChange: (id: string) => void;
 }
 
 export const useOwnShows = (): Pages<Show> => useOwnPages<Show>(keys.shows, '/api/shows/mine');
 
-export const hasEnded = (show: Show): boolean => Date.parse(show.endsAtUtc ?? show.startsAtUtc) <= serverNow();
+export const hasEnded = (show: ListedShow): boolean => Date.parse(show.endsAtUtc ?? show.startsAtUtc) <= serverNow();
 
-export const showName = ({ title, startsAt }: Show): string => `${isolated(title)} · ${wallClock(startsAt)}`;
+export const showName = ({ title, startsAt }: ListedShow): string => `${isolated(title)} · ${wallClock(startsAt)}`;
 
 // The next show comes first. Past ones follow the coming ones, the latest first.
-const byRelevance = (a: Show, b: Show): number => Number(hasEnded(a)) - Number(hasEnded(b)) || a.startsAtUtc.localeCompare(b.startsAtUtc) * (hasEnded(a) ? -1 : 1);
+const byRelevance = (a: ListedShow, b: ListedShow): number => Number(hasEnded(a)) - Number(hasEnded(b)) || a.startsAtUtc.localeCompare(b.startsAtUtc) * (hasEnded(a) ? -1 : 1);
 
-export function ShowSelect({ label, none, value, chosen, offers = () => true, onChange }: Props): ReactNode {
+/** A menu that cannot hold all shows has those from a day on, in the order of their starts. */
+export function ShowSelect(props: Props): ReactNode {
   const list = useOwnShows();
-  const shows = [...rowsIn(list).filter((show) => show.id !== chosen?.id && offers(show)), ...(chosen ? [chosen] : [])].sort(byRelevance);
-  const textOf = (show: Show): string => (show.status === 'cancelled' ? `${showName(show)} · ${t({ message: 'Cancelled', context: 'show' })}` : showName(show));
+  const shows = rowsIn(list);
+  if (list.hasNextPage || shows.length > menu_shows_max) return <FromDay {...props} />;
+  return <Menu {...props} shows={shows} error={!list.data && list.failureReason} />;
+}
+
+function FromDay(props: Props): ReactNode {
+  const today = localDay(new Date(serverNow()), ownZone());
+  const [typed, setTyped] = useState<string>();
+  const day = typed ?? props.chosen?.startsAt.slice(0, 10) ?? today;
+  const query = new URLSearchParams({ from: /^[1-9]/.test(day) ? day : today, timeZone: props.chosen?.timeZone ?? ownZone(), limit: String(Math.min(menu_shows_max, useConfig().pageLimitMax)) });
+  const list = useOwnPages<Schemas['SellerDate']>(keys.shows, `/api/seller/dates?${query}`);
   return (
     <>
-      <Select label={label} value={value} options={[['', none], ...shows.map((show): [string, string] => [show.id, textOf(show)])]} onChange={onChange} />
-      {!list.data && <ErrorNotice error={list.failureReason} />}
+      <Field type="date" max="9999-12-31" label={t`Shows from`} value={day} onChange={({ target }) => setTyped(target.value)} />
+      <Menu {...props} shows={rowsIn(list).map(({ show, status }) => ({ ...show, status }))} error={!list.data && list.failureReason} />
       <NextPage list={list} label={t`List more shows`} />
+    </>
+  );
+}
+
+function Menu({ label, none, value, chosen, offers = () => true, onChange, shows, error }: Props & { shows: ListedShow[]; error: unknown }): ReactNode {
+  const listed = [...shows.filter((show) => show.id !== chosen?.id && offers(show)), ...(chosen ? [chosen] : [])].sort(byRelevance);
+  const textOf = (show: ListedShow): string => (show.status === 'cancelled' ? `${showName(show)} · ${t({ message: 'Cancelled', context: 'show' })}` : showName(show));
+  return (
+    <>
+      <Select label={label} value={value} options={[['', none], ...listed.map((show): [string, string] => [show.id, textOf(show)])]} onChange={onChange} />
+      <ErrorNotice error={error} />
     </>
   );
 }

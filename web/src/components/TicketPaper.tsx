@@ -19,6 +19,7 @@ interface Props {
   stamp?: { text: string; tone?: 'bad' | 'good' | 'quiet' } | null;
   to?: string;
   hero?: boolean;
+  hasSerial?: boolean; // an order has a number of its own
   fresh?: boolean; // it has just come in by the feed
   note?: ReactNode; // beside the serial number
   occasion?: ReactNode; // under the title: a show's date and venue
@@ -36,7 +37,7 @@ const lengthOf = (title: string) => lengths.find(([, most]) => title.length <= m
 const isTall = (title: string) => /[^\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}]|[Ạ-ỹ]|\p{Extended_Pictographic}/u.test(title);
 
 export function TicketPaper(props: Props) {
-  const { id, title, price, state = 'open', stamp, to, hero = false, fresh, note, occasion, children } = props;
+  const { id, title, price, state = 'open', stamp, to, hero = false, hasSerial = true, fresh, note, occasion, children } = props;
   const names = [css.ticket, hero && css.hero, to && css.linked, fresh && css.fresh];
   const Heading = hero ? 'h1' : 'h2';
   return (
@@ -49,7 +50,7 @@ export function TicketPaper(props: Props) {
           <div className={css.face}>
             <p className={css.micro}>
               <span>{note ?? t`Admit one`}</span>
-              <span className={css.serial}>{t`Nº ${{ text: serial(id) }}`}</span>
+              {hasSerial && <span className={css.serial}>{t`Nº ${{ text: serial(id) }}`}</span>}
             </p>
             <Heading
               className={css.title}

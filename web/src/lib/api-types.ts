@@ -825,6 +825,9 @@ export interface paths {
          *     gateway does not answer in time the answer is 503 and the order stays `awaiting:payment`
          *     until the outcome is known; repeat with the same Idempotency-Key, or look at the order.
          *
+         *     If an earlier payment with another token waits for its challenge, its intent is cancelled
+         *     first, and the tickets stay reserved.
+         *
          *     What the sandbox's tokens do:
          *     - `tok_visa`, `tok_visa_debit`, `tok_mastercard`, `tok_amex`, `tok_discover`, `tok_jcb`: paid.
          *     - `tok_chargeDeclined`, `tok_chargeDeclinedFraudulent`, `tok_chargeDeclinedInsufficientFunds`,
@@ -1781,12 +1784,15 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** The seats with their ticket IDs, in physical order. */
+        /** The seats in the order of their ticket IDs, which is the physical order until the plan is changed. */
         get: operations["listSeats"];
         /**
          * Replace the seats of a draft, all or nothing.
          * @description A CSV file with the columns section, row, seat, and category or price, or a pretix seating
          *     plan. At most 250,000 seats and 96 MiB. An error names the line and the cause.
+         *
+         *     With `drawn`, a published plan can change too. `ticket_reserved` then names a seat that an
+         *     order has, and that would be removed or get another name or category.
          */
         put: operations["importSeats"];
         post?: never;
@@ -2697,7 +2703,7 @@ export interface paths {
         put?: never;
         /**
          * Make a code for a discount, a hidden category or a presale.
-         * @description 409 `code_exists`: the seller has this code with other terms.
+         * @description 409 `code_exists`: the seller has this code for the same show, production or whole programme, with other terms. For another of them the same text makes another code.
          */
         post: operations["createCode"];
         delete?: never;
@@ -2956,6 +2962,66 @@ export interface paths {
          * @description Absent fields keep their values. Documents that have been issued do not change.
          */
         put: operations["setInvoiceDetails"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/halls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's saved halls, oldest first. */
+        get: operations["listHalls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/halls/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** A saved hall with its plan. */
+        get: operations["getHall"];
+        /**
+         * Save a drawn hall under an ID that the client chooses.
+         * @description A seller can save 100 halls of about 25,000 seats each. Saving one changes no show.
+         */
+        put: operations["saveHall"];
+        post?: never;
+        /** Delete a saved hall. Shows keep their plans. */
+        delete: operations["deleteHall"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/sites": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The sites that may show the seller's programme in a frame. */
+        get: operations["getSites"];
+        /** Replace them. An address is reduced to its origin. */
+        put: operations["setSites"];
         post?: never;
         delete?: never;
         options?: never;
@@ -4568,6 +4634,7 @@ export interface components {
          *     - `title_too_long`: More characters than the limit.
          *     - `invalid_show`: A field of the show is not valid, or the show cannot be changed in this way.
          *     - `invalid_seats`: The file of seats cannot be imported. The message names the line and the cause.
+         *     - `invalid_site`: This is not the address of a website.
          *     - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
          *     - `price_too_high`: Above the highest price, or above what can be charged.
          *     - `price_too_low`: Below the lowest price that can be charged.
@@ -5803,6 +5870,8 @@ export interface components {
             description: string;
             /** @description The description, read as Markdown. It is safe to insert into a page. Absent in lists, and without a description. */
             descriptionHtml?: string;
+            /** @description Only in a grouped list, if the page has read another date of this production. */
+            otherDates?: boolean;
             /** @description Only if this date has another title than its production. */
             productionTitle?: string;
             picture?: components["schemas"]["Picture"];
@@ -6115,7 +6184,44 @@ export interface components {
         SeatRow: {
             section: number;
             row: string;
+            /** @description In a changed plan a row may come in pieces. Sorting them by this number gives the seats' physical order. */
+            position?: number;
+            /** @description These places are no seats and are never free. They keep the count of ticket IDs right. */
+            absent?: boolean;
             lines: components["schemas"]["SeatLine"][];
+        };
+        PlanArea: {
+            /** @enum {string} */
+            kind: "shape" | "stage" | "standing" | "table" | "label";
+            /** @description A standing area has its category's name, and a table its section's. */
+            text: string;
+            /** @description Of its middle. */
+            x: number;
+            y: number;
+            width: number;
+            height: number;
+            /** @description Clockwise around its middle, in degrees. */
+            rotation: number;
+            round: boolean;
+            /** @description What a standing area suggests for its category. */
+            capacity?: number;
+            /** @description Of a polygon, from its middle. */
+            corners?: {
+                x: number;
+                y: number;
+            }[];
+        };
+        Hall: {
+            id: string;
+            name: string;
+            seats: number;
+            /** @description It changes with the drawing. */
+            tag: string;
+            plan?: components["schemas"]["SeatPlan"];
+            seatKinds?: components["schemas"]["SeatKindRun"][];
+        };
+        Sites: {
+            origins: string[];
         };
         SeatPlan: {
             /** @description Seat number i, counted through all rows from 0, has this ID plus i. */
@@ -6123,6 +6229,7 @@ export interface components {
             categories: string[];
             sections: string[];
             rows: components["schemas"]["SeatRow"][];
+            areas?: components["schemas"]["PlanArea"][];
         };
         PreviewCategory: {
             name: string;
@@ -11692,10 +11799,14 @@ export interface operations {
                 after?: components["parameters"]["After"];
                 /** @description Words of the title, venue, address or description. */
                 q?: string;
-                /** @description First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago. */
+                /** @description First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago. A show of more than 12 hours is listed until it ends. */
                 from?: string;
                 /** @description Last date at the venue, or an instant. */
                 to?: string;
+                /** @description Only the shows of this seller that have not ended. It cannot be combined with `q`, `from` or `to`. */
+                seller?: string;
+                /** @description List only one date of each production, where its first date would stand. It is the earliest date that is on sale, among those that the page has read. */
+                group?: "production";
             };
             header?: {
                 /**
@@ -11776,6 +11887,8 @@ export interface operations {
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
+                /** @description List only one date of each production, where its first date would stand. It is the earliest date that is on sale, among those that the page has read. */
+                group?: "production";
             };
             header?: {
                 /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
@@ -12006,7 +12119,7 @@ export interface operations {
             query?: {
                 /** @description Seats on a page. The default and maximum is that of unpaged lists. */
                 limit?: number;
-                /** @description Number of seats to skip. */
+                /** @description Number of places to skip. */
                 after?: number;
             };
             header?: never;
@@ -12061,6 +12174,10 @@ export interface operations {
                 unsold?: string;
                 /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
                 aisles?: string;
+                /** @description The body is a drawn hall: a pretix plan with 10 units between neighbours, whose seats may have a `kind` and their former `place`. It can also change a published plan. */
+                drawn?: boolean;
+                /** @description The `planTag` that must still be current, or empty for no plan. Otherwise 412. */
+                replaces?: string;
             };
             header?: {
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
@@ -13491,6 +13608,10 @@ export interface operations {
                 unsold?: string;
                 /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
                 aisles?: string;
+                /** @description The body is a drawn hall: a pretix plan with 10 units between neighbours, whose seats may have a `kind` and their former `place`. It can also change a published plan. */
+                drawn?: boolean;
+                /** @description The `planTag` that must still be current, or empty for no plan. Otherwise 412. */
+                replaces?: string;
             };
             header?: {
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
@@ -14614,6 +14735,214 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listHalls: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of them, without their plans. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Hall"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getHall: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The hall. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Hall"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    saveHall: {
+        parameters: {
+            query: {
+                /** @description No other hall of the seller may have it. */
+                name: string;
+                /** @description The `tag` that must still be current. Otherwise 412. */
+                replaces?: string;
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            /** @description The hall. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Hall"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    deleteHall: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSites: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sites. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sites"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setSites: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Sites"];
+            };
+        };
+        responses: {
+            /** @description The sites. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sites"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };

@@ -2,6 +2,7 @@
 // Unreachable (it did not, so whether a command happened is not known).
 import { t } from '@lingui/core/macro';
 import { actsFor } from './actsFor';
+import { isEmbedded } from './embedded';
 import { durationText } from './format';
 import { guestToken } from './guest';
 import { languageHeader } from './language';
@@ -135,6 +136,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
 
   const init: RequestInit = { method, headers };
   if (options.body !== undefined) init.body = JSON.stringify(options.body);
+  if (isEmbedded()) init.credentials = 'omit';
   if (options.fresh) init.cache = 'no-store';
   const timeUp = new AbortController();
   const timer = setTimeout(() => timeUp.abort(), options.patience_ms ?? answer_ms_max);

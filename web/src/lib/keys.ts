@@ -8,7 +8,7 @@ export interface TicketSearch {
 
 export const default_search: TicketSearch = { q: '', sort: '-created' };
 
-export const programme_path = '/api/shows?limit=24';
+export const programme_path = '/api/shows?limit=24&group=production';
 
 export const keys = {
   session: ['session'] as const,

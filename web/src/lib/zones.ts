@@ -3,9 +3,17 @@ import { locale } from './format';
 
 export const ownZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
+const formats = new Map<string, Intl.DateTimeFormat>(); // by zone; they are slow to make
+
+function formatIn(timeZone: string): Intl.DateTimeFormat {
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
+  formats.set(timeZone, format);
+  return format;
+}
+
 export function isZone(timeZone: string): boolean {
   try {
-    return Boolean(new Intl.DateTimeFormat('en', { timeZone }));
+    return Boolean(formatIn(timeZone));
   } catch {
     return false;
   }
@@ -13,8 +21,7 @@ export function isZone(timeZone: string): boolean {
 
 /** Such as "2047-06-14T19:30". It is in UTC if the browser does not know the zone. */
 export function localTime(at: Date, zone: string): string {
-  const timeZone = isZone(zone) ? zone : 'UTC';
-  const format = new Intl.DateTimeFormat('en', { timeZone, year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
+  const format = formatIn(isZone(zone) ? zone : 'UTC');
   const { year, month, day, hour, minute } = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, value]));
   return `${year}-${month}-${day}T${hour}:${minute}`;
 }

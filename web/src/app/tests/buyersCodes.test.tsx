@@ -125,6 +125,6 @@ test('a production passes a code on to its dates', async () => {
   const production = { id: newId(), title: 'Gala', venue: 'Hall', timeZone, dates: [{ id, status: 'on_sale', startsAt, startsAtUtc, soldOut: false }] };
   answer(server, `GET /api/productions/${production.id}`, production);
   const { user } = openPage(`/productions/${production.id}#code=FRIENDS`, server);
-  await user.click(await screen.findByRole('link', { name: /14 Jun 2047/ }));
+  await user.click(await screen.findByRole('link', { name: /Jun 14, 2047/ }));
   await screen.findByText('House · $6.96');
 });

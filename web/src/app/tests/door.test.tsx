@@ -37,7 +37,7 @@ test('the seller chooses a night, finds a guest by reference but not by order, a
   answer(server, `GET /api/door/lists/${show.id}`, [ticket]);
   answer(server, 'POST /api/check-ins', { ...ticket, status: 'admitted', show: occasion }, 201);
   const { user } = openPage('/door', server);
-  const night = await button(/^Gala · Fri 14 Jun/);
+  const night = await button(/^Gala · Fri, Jun 14/);
   expect(screen.queryByLabelText('Ticket code')).not.toBeInTheDocument();
   await user.click(night);
   await screen.findByText(/Offline list: 1 sold/);
@@ -48,7 +48,7 @@ test('the seller chooses a night, finds a guest by reference but not by order, a
   await user.clear(field);
   await user.type(field, 'abcd 2345{Enter}');
   await user.click(await button('Admit'));
-  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/^AdmittedGala · Fri 14 Jun 2047/));
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/^AdmittedGala · Fri, Jun 14, 2047/));
   expect(server.requests('POST /api/check-ins')[0]?.body).toMatchObject({ showId: show.id });
 
   answer(server, `GET /api/door/lists/${show.id}`, [ticket, { ...ticket, id: newId(), reference: 'LATE-2345' }]);
@@ -64,7 +64,7 @@ test('without shows nothing is asked, and a show’s ticket is refused with its 
   await user.click(await screen.findByLabelText('Ticket code'));
   await user.paste(codeFor(ticket.id));
   await user.keyboard('{Enter}');
-  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/another show.*14 Jun 2047/));
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/another show.*Jun 14, 2047/));
   expect(server.requests('POST')).toEqual([]);
 });
 

@@ -43,7 +43,7 @@ test('amounts and dates follow the reader’s language and region', async () => 
   expect(money(1234.5, euro)).toBe('€1,234.50');
   await browserPrefers('de-DE');
   expect(money(1234.5, euro)).toBe('1.234,50\u00a0€');
-  expect(venueTime('2047-06-14T19:30', 'Europe/Berlin')).toBe('Fr., 14. Juni 2047, 19:30 (Europe/Berlin)');
+  expect(venueTime('2047-06-14T19:30', 'Europe/Berlin')).toBe('Fr., 14. Juni 2047, 19:30 (Ortszeit Berlin)');
   await browserPrefers('de-CH');
   expect(money(1234.5, euro)).toMatch(/1.234\.50$/);
 });

@@ -23,7 +23,7 @@ test('a pass has the date, the place, the door time and the private reference', 
   holds(passOf());
   openPage('/wallet', server);
   await screen.findByText('Door reference: ABCD-2345');
-  for (const fact of [/^Fri 14 Jun 2047/, 'Town Hall', '1 Main Street', 'Doors: 18:45']) screen.getByText(fact);
+  for (const fact of [/^Fri, Jun 14, 2047/, 'Town Hall', '1 Main Street', 'Doors: 6:45 PM']) screen.getByText(fact);
   expect(screen.queryByRole('button', { name: 'Give back' })).not.toBeInTheDocument();
 });
 
@@ -117,5 +117,5 @@ test('the wallet has the next show first and past shows last, and a pass leads w
   openPage('/wallet', server);
   const codes = await screen.findAllByRole('img', { name: /^QR code/ });
   expect(codes.map((code) => code.getAttribute('aria-label'))).toEqual(['Next', 'Later', 'Undated', 'Past'].map((title) => `QR code for ${title}`));
-  expect(codes[0]?.previousElementSibling).toHaveTextContent('Fri 14 Jun 2047, 19:30 (Asia/Kolkata)NextStalls, row B, seat 7');
+  expect(codes[0]?.previousElementSibling).toHaveTextContent('Fri, Jun 14, 2047, 7:30 PM (Kolkata time)NextStalls, row B, seat 7');
 });

@@ -70,6 +70,14 @@ test('a challenge that broke off can be opened again, or the order cancelled', a
   expect(handleNextAction).toHaveBeenCalledTimes(2);
 });
 
+test('a buyer who has come back from a challenge can pay another way, until the deadline', async () => {
+  const order = Object.assign(challenged(() => undefined), { expiresInMs: 300_000, expiresAt: new Date(Date.now() + 300_000).toISOString() });
+  const { user } = openPage(`/orders/${order.id}`, server);
+  await user.click(await button('Pay another way'));
+  await user.click(await screen.findByRole('button', { name: /^Pay \$/ }));
+  await expect.poll(() => server.requests('POST').map(({ body }) => body)).toMatchObject([{ orderId: order.id, token: 'tok_visa' }]);
+});
+
 test('a decline stays visible after its intent is cancelled', async () => {
   const order = server.addOrder(server.addTicket());
   server.settle(order, 'created', 'payment_declined', 'Your card has expired.');

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 
 const button = (name: string | RegExp) => screen.findByRole('button', { name });
-const date_and_venue = 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Town Hall';
+const date_and_venue = 'Fri, Jun 14, 2047, 7:30 PM (Kolkata time) · Town Hall';
 
 test.each(['checkout', 'orders', 'sales'] as const)('%s: the date and the venue stand beside the title', async (page) => {
   const order = server.addOrder(server.addTicket(), { show: occasion });
@@ -30,10 +30,10 @@ test.each(['list', 'ticket'])('%s: a resale has the date, the venue and the cate
 test('the show page has the address and the door time, and an end only if the seller gave one', async () => {
   const first = openPage(`/shows/${addShow(server, { status: 'stopped' }).id}`, server);
   await screen.findByText('Town Hall, 1 Main Street');
-  screen.getByText('Doors: 18:45');
+  screen.getByText('Doors: 6:45 PM');
   first.unmount();
   openPage(`/shows/${addShow(server, { status: 'stopped', hasDefaultEnd: false, endsAt: '2047-06-15T01:00' }).id}`, server);
-  await screen.findByText(/End: Sat 15 Jun 2047, 01:00/);
+  await screen.findByText(/End: Sat, Jun 15, 2047, 1:00 AM/);
 });
 
 test('the form leaves a default end empty, and sends the address and the times that were typed', async () => {

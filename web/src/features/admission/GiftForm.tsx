@@ -35,7 +35,7 @@ export function GiftForm({ pass, all }: { pass: Pass; all: Pass[] }): ReactNode 
       <p>{t`The recipient gets a link. You can withdraw the gift until it is accepted.`}</p>
       {others.map((each) => (
         <Check key={each.id} checked={ticketIds.includes(each.id)} onChange={({ target }) => setTicketIds(target.checked ? [...ticketIds, each.id] : ticketIds.filter((id) => id !== each.id))}>
-          {t`Also give: ${{ ticket: seatText(each) || `${each.category ?? each.title} · ${serial(each.id)}` }}`}
+          {t`Also give: ${{ ticket: seatText(each) || `${each.category ?? each.title} · ${each.reference ?? serial(each.id)}` }}`}
         </Check>
       ))}
       <CommandForm label={t`Create the link`} fields={sendsMail ? [{ name: 'email', label: t`Recipient’s e-mail`, hint: t`Leave it empty to send the link yourself.`, type: 'email', autoComplete: 'off' }] : []} run={run} />

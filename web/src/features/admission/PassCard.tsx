@@ -56,7 +56,7 @@ export function PassCard({ pass, all, name }: { pass: Pass; all: Pass[]; name?: 
   const at = (utc: string): string => instantAtVenue(utc, show?.timeZone ?? 'UTC');
   const entry = pass.entry && !pass.entry.daily && t`The ticket admits from ${{ from: at(pass.entry.from) }} until ${{ until: at(pass.entry.until) }}`;
   const isDaily = pass.entry?.daily && pass.code !== undefined && !isOffered;
-  const facts = [doors, entry, pass.venue, show?.address, seat && pass.category, ticketNumber(pass.id)].filter(Boolean);
+  const facts = [doors, entry, pass.venue, show?.address, seat && pass.category, !pass.reference && ticketNumber(pass.id)].filter(Boolean);
   const close = (): void => {
     setAction(null);
     setWasChanged(true);
@@ -110,7 +110,7 @@ export function PassCard({ pass, all, name }: { pass: Pass; all: Pass[]; name?: 
             {t`Offered as a gift. Your code works until it is accepted.`}
           </Notice>
         )}
-        {pass.code && <OwnFile href={`/api/tickets/${pass.id}/ticket.pdf`} name={`tickets-${pass.id}`}>{t`Download PDF`}</OwnFile>}
+        {pass.code && <OwnFile href={`/api/tickets/${pass.id}/ticket.pdf`}>{t`Download PDF`}</OwnFile>}
         <ErrorNotice error={withdraw.error} />
         {(isOffered || pass.status === 'valid') && !pass.withdrawalPending && (
           <div className={css.buttons}>

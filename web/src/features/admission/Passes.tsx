@@ -71,7 +71,7 @@ export function OrderTickets({ orderId, version, answers, onLoaded }: { orderId:
   return (
     <section className={css.stack} aria-label={t`Ticket codes`}>
       <PassList passes={passes} answers={answers} />
-      {passes.filter((pass) => pass.code).length > 1 && <OwnFile href={`/api/orders/${orderId}/tickets.pdf`} name={`tickets-${orderId}`}>{t`Download all as PDF`}</OwnFile>}
+      {passes.filter((pass) => pass.code).length > 1 && <OwnFile href={`/api/orders/${orderId}/tickets.pdf`}>{t`Download all as PDF`}</OwnFile>}
     </section>
   );
 }

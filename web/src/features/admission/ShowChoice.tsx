@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { keepPreviousData, useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
+import { ByDay } from '@/components/Calendar';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, Notice } from '@/components/Notice';
@@ -90,10 +91,14 @@ export function ShowChoice({ token, organisation, skipsIfEmpty, onChoose }: Prop
       )}
       {choose.isError && <Notice tone="bad">{t`This link does not admit to that event, or it is revoked.`}</Notice>}
       <ErrorNotice error={list.failureReason} />
+      {shows && shows.length > 0 && (
+        <ByDay name="door" dates={shows} isOpen={() => true}>
+          {(shown) => <div className={css.choices}>{shown.map((show) => option({ id: show.id, label: `${show.title} · ${dateAndVenue(show)}` }))}</div>}
+        </ByDay>
+      )}
       <div className={css.choices}>
         {isEmpty && <p className="soft">{t`No shows found.`}</p>}
         {last && option(last)}
-        {shows?.map((show) => option({ id: show.id, label: `${show.title} · ${dateAndVenue(show)}` }))}
         {list.hasNextPage && (
           <Button look="quiet" busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
             {t`Show more`}

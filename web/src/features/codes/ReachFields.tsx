@@ -6,7 +6,7 @@ import { NextPage } from '@/components/Loading';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { Select } from '@/components/Select';
-import { hasEnded, ShowSelect, useOwnShows } from '@/components/ShowSelect';
+import { hasEnded, type ListedShow, ShowSelect, useOwnShows } from '@/components/ShowSelect';
 import { isolated } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { rowsIn, type Schemas, useOwnPages } from '@/lib/office';
@@ -19,7 +19,7 @@ interface Props {
   onChange: (reach: Reach) => void;
 }
 
-const isCurrent = (show: Schemas['Show']): boolean => show.status !== 'cancelled' && !hasEnded(show);
+const isCurrent = (show: ListedShow): boolean => show.status !== 'cancelled' && !hasEnded(show);
 
 function Errors({ error, fields }: { error: unknown; fields: string[] }): ReactNode {
   const messages = fields.flatMap((field) => fieldErrors(error, field));

@@ -18,7 +18,7 @@ export function Invoices({ sale: { invoices = [], invoicePending } }: { sale: Sa
           <ul>
             {invoices.map(({ number, kind, url, total }) => (
               <li key={number}>
-                <OwnFile href={url} name={number}>{kind === 'invoice' ? t`Invoice ${number} (PDF)` : t`Credit note ${number} (PDF)`}</OwnFile>
+                <OwnFile href={url}>{kind === 'invoice' ? t`Invoice ${number} (PDF)` : t`Credit note ${number} (PDF)`}</OwnFile>
                 <data value={total}>{money(total, currency)}</data>
               </li>
             ))}

@@ -95,6 +95,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
       ) : (
         <TicketPaper
           hero
+          hasSerial={false}
           id={order.ticket.id}
           title={order.ticket.title}
           occasion={occasionText(order.show)}

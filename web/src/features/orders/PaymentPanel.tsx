@@ -47,6 +47,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const client = useQueryClient();
   const [chosen, setChosen] = useState<SandboxToken>(() => lastChosen(order) ?? 'tok_visa');
   const [cardForm, setCardForm] = useState<CardForm | null>(null);
+  const [leftAt, setLeftAt] = useState<number>(); // the version whose pending payment the buyer wants to replace
   const stripeKey = config.gateway !== 'sandbox' ? config.stripePublishableKey : null;
 
   const refresh = () => client.invalidateQueries({ queryKey: keys.orders });
@@ -87,10 +88,10 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
     </>
   );
   const charging = <Charging order={order} />;
-  if (order.status === 'awaiting:payment') {
+  if (order.status === 'awaiting:payment' && leftAt !== order.version) {
     return (
       <Suspense fallback={charging}>
-        <PendingPayment order={order} charging={charging} letGo={letGo} />
+        <PendingPayment order={order} charging={charging} letGo={letGo} onLeave={() => setLeftAt(order.version)} />
       </Suspense>
     );
   }

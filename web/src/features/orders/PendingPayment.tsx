@@ -7,6 +7,7 @@ import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { useRemaining } from '@/lib/clock';
 import { keys } from '@/lib/keys';
 import type { Order } from '@/lib/schema';
 import { useConfig } from '@/lib/session';
@@ -17,9 +18,10 @@ import { useSale } from './useSale';
 /** Has the server read the payment from the gateway now, without waiting for a webhook or a poll. */
 const sync = (orderId: string, body: object = {}): Promise<unknown> => command('POST', `/api/orders/${orderId}/payment/sync`, { body });
 
-export function PendingPayment({ order, charging, letGo }: { order: Order; charging: ReactNode; letGo: ReactNode }): ReactNode {
+export function PendingPayment({ order, charging, letGo, onLeave }: { order: Order; charging: ReactNode; letGo: ReactNode; onLeave: () => void }): ReactNode {
   const { gateway, stripePublishableKey, orderLifetimeMs } = useConfig();
   const sale = useSale(order);
+  const left_ms = useRemaining(order.expiresAt);
   const secret = sale?.payment?.status === 'requires_action' && sale.payment.clientSecret;
   if (!secret) return charging;
   return (
@@ -34,6 +36,7 @@ export function PendingPayment({ order, charging, letGo }: { order: Order; charg
       ) : (
         stripePublishableKey && <StripeChallenge key={secret} orderId={order.id} publishableKey={stripePublishableKey} secret={secret} />
       )}
+      {left_ms > 0 && <Button wide onClick={onLeave}>{t`Pay another way`}</Button>}
       {letGo}
     </div>
   );

@@ -63,6 +63,9 @@ const otherActions = (): Record<string, string> => ({
   publish_production: t`Published a production`,
   stop_production: t`Stopped a sale`,
   cancel_production: t`Cancelled a production`,
+  save_hall: t`Saved a hall`,
+  delete_hall: t`Deleted a hall`,
+  set_sites: t`Changed the sites that may show the programme`,
   send_message: t`Wrote to an audience`,
   given_back: t`Gave the organisation back`,
 });

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
+import controls from '@/components/controls.module.css';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
@@ -38,7 +39,7 @@ import { isPresale, type Offer, offersFor, offersOf, takesCode } from './offers'
 import { fullPriceOf, includedText, priceToPay, returnText, totalOf } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
-import { type Cart, forgetCart, shareCart, useCart } from './useCart';
+import { type Cart, forgetCart, linkWith, shareCart, useCart } from './useCart';
 import { useRequestedSeats } from './useRequestedSeats';
 
 const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
@@ -68,10 +69,10 @@ const countOf = (cart: Cart, { number }: Offer): number => (cart.quantities[numb
 const sumOf = (offers: Offer[], amountOf: (offer: Offer) => number): number => offers.reduce((sum, offer) => sum + amountOf(offer), 0);
 const codeLimitText = (count: number): string => t`The code is for at most ${plural(count, { one: '# ticket', other: '# tickets' })}.`;
 
-/** A visitor who `isWaiting` can choose, but not order yet. */
-export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; resales: Resale[]; isWaiting?: boolean }) {
+/** A visitor who `isWaiting` can choose, but not order yet. A page that `isFramed` hands the choice to the shop's own. */
+export function BuyTickets({ show, resales, isWaiting = false, isFramed = false }: { show: Show; resales: Resale[]; isWaiting?: boolean; isFramed?: boolean }) {
   const currency = useCurrency();
-  const live = useAvailability(show, isWaiting ? 'idle' : 'live');
+  const live = useAvailability(show, isWaiting || isFramed ? 'idle' : 'live');
   const plan = useQuery(planQuery(show));
   const hall = useMemo(() => plan.data && unpack(plan.data, show.seatKinds), [plan.data, show.seatKinds]);
   const offers = useMemo(() => offersOf(show, live), [show, live]);
@@ -87,7 +88,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
   const choice = cart.extras ?? {};
   const amount = totalOf(show, [...offers.map((offer): [Offer, number] => [offer, countOf(wanted, offer)]), ...extraLines(extras, choice, currency)], currency);
   const items = itemsOf(offers, wanted, hall);
-  const seatNames = new Map(seats.flatMap(({ index }) => (hall?.seats[index] ? [[ticketIdOf(hall, hall.seats[index]), nameWithKind(hall.seats[index])]] : [])));
+  const seatNames = new Map(seats.flatMap(({ index }) => (hall?.places[index] ? [[ticketIdOf(hall, hall.places[index]), nameWithKind(hall.places[index])]] : [])));
   const tickets = ticketsIn(items, (id) => seatNames.get(id) ?? '');
   const mayPayLater = show.payLaterDays !== undefined && amount > 0;
   const additions = { extras: wantedExtras(extras, choice, currency), ...answersBody(show.questions, tickets, cart.answers) };
@@ -134,7 +135,7 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
       )}
-      <Suspense fallback={null}>{count > 0 && (extras.length > 0 || show.questions !== undefined || mayPayLater) && <Additions {...{ show, extras, tickets, mayPayLater, cart, change }} error={refusal} />}</Suspense>
+      <Suspense fallback={null}>{count > 0 && !isFramed && (extras.length > 0 || show.questions !== undefined || mayPayLater) && <Additions {...{ show, extras, tickets, mayPayLater, cart, change }} error={refusal} />}</Suspense>
       <div className={css.checkout} data-ready={count > 0}>
         <p role="status" className={css.total}>
           {count > 0 && (
@@ -145,8 +146,14 @@ export function BuyTickets({ show, resales, isWaiting = false }: { show: Show; r
         </p>
         {isOverCode && <Notice tone="bad">{codeLimitText(mostWithCode)}</Notice>}
         {isWaiting && <p>{t`You can order when it is your turn. Nothing is reserved until then.`}</p>}
+        {isFramed && count > 0 && (
+          <>
+            <a className={`${controls.button} ${controls.primary}`} href={linkWith(show.id, wanted)} target="_top">{t`Continue in the shop`}</a>
+            <p className={css.small}>{t`Nothing is reserved until you order there.`}</p>
+          </>
+        )}
         {/* The server refuses a code that applies to none of the tickets. */}
-        {!isWaiting && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} wish={{ items, ...additions }} later={mayPayLater ? cart.later : undefined} hall={hall} label={label} code={usesCode ? show.code?.code : undefined} onRefused={setRefusal} />}
+        {!isWaiting && !isFramed && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} wish={{ items, ...additions }} later={mayPayLater ? cart.later : undefined} hall={hall} label={label} code={usesCode ? show.code?.code : undefined} onRefused={setRefusal} />}
       </div>
     </div>
   );
@@ -185,7 +192,7 @@ function ChosenSeats({ offers, hall, cart, seats, change, bits, priced }: Shop &
   return (
     <ul className={css.stack}>
       {seats.map((chosen) => {
-        const seat = hall.seats[chosen.index];
+        const seat = hall.places[chosen.index];
         const name = seat ? nameWithKind(seat) : '';
         const prices = offersFor(offers, hall.categories[seat?.category ?? -1] ?? '').map((offer): [number, string] => [offer.number, priced(offer)]);
         const reprice = (value: string) => change({ seats: cart.seats.map((each) => (each === chosen ? { ...each, category: Number(value) } : each)) });
@@ -231,7 +238,13 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
     else if (offer) change({ quantities, seats: [...others, { index: seat.index, category: offer.number }] });
     else if (fullText) announce(fullText);
   };
-  const choice = { hall, legend, stateOf, onToggle };
+  const onStanding = (name: string): void => {
+    const [offer] = offersFor(offers, name);
+    const quantity = offer ? (cart.quantities[offer.number] ?? 0) : 0;
+    if (offer && quantity < offer.left && roomFor(offer) > 0) change({ quantities: { ...cart.quantities, [offer.number]: quantity + 1 } });
+    else if (fullText) announce(fullText);
+  };
+  const choice = { hall, legend, stateOf, onToggle, onStanding };
   const resale = resold.get(tapped);
   return (
     <section className={css.stack}>
@@ -253,7 +266,7 @@ function OwnSeats({ seats, offers, hall, cart, change, roomFor, fullText, bits, 
 function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): NonNullable<Schemas['BoxOfficeSale']['items']> {
   return offers.flatMap(({ name: category, number }) => {
     const quantity = cart.quantities[number];
-    const seats = cart.seats.filter((each) => each.category === number).flatMap(({ index }) => hall?.seats[index] ?? []);
+    const seats = cart.seats.filter((each) => each.category === number).flatMap(({ index }) => hall?.places[index] ?? []);
     const ticketIds = hall ? seats.map((seat) => ticketIdOf(hall, seat)) : [];
     return [...(ticketIds.length > 0 ? [{ category, ticketIds }] : []), ...(quantity ? [{ category, quantity, together: cart.together }] : [])];
   });

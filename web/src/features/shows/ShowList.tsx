@@ -11,7 +11,7 @@ import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, type Show } from './api';
-import { type Card, cardsOf, showListQuery } from './cards';
+import { cardIdOf, cardsOf, showListQuery } from './cards';
 import { fullPriceOf, includedText } from './prices';
 import css from './posters.module.css';
 import { showStates } from './states';
@@ -33,8 +33,8 @@ export function Posters({ list, manage = false }: { list: List; manage?: boolean
   return (
     <>
       <ul className={css.cards}>
-        {cardsOf(list.data.pages.flatMap((page) => page.data)).map((card, i) => (
-          <ShowCard key={card.id} card={card} isPartial={list.hasNextPage} isEager={i < eager_posters} to={`/${card.lead.productionId ? 'productions' : 'shows'}/${card.id}${manage ? '/manage' : ''}`} />
+        {cardsOf(list.data.pages.flatMap((page) => page.data)).map((show, i) => (
+          <ShowCard key={cardIdOf(show)} show={show} isEager={i < eager_posters} to={`/${show.productionId ? 'productions' : 'shows'}/${cardIdOf(show)}${manage ? '/manage' : ''}`} />
         ))}
       </ul>
       {list.hasNextPage && (
@@ -46,10 +46,10 @@ export function Posters({ list, manage = false }: { list: List; manage?: boolean
   );
 }
 
-/** `isPartial`: a production may have dates that the list has not reached. */
-function ShowCard({ card: { id, dates, lead: show }, to, isPartial, isEager }: { card: Card; to: string; isPartial: boolean; isEager: boolean }) {
+function ShowCard({ show, to, isEager }: { show: Show; to: string; isEager: boolean }) {
+  const id = cardIdOf(show);
   const currency = useCurrency();
-  const prices = dates.filter(({ status }) => status === show.status).flatMap(({ categories }) => categories.filter((each) => hasPlaces(each) && !each.hidden)).map(fullPriceOf);
+  const prices = show.categories.filter((each) => hasPlaces(each) && !each.hidden).map(fullPriceOf);
   const included = Math.max(0, ...prices) > 0 && includedText(show, currency);
   const isSoldOut = show.status === 'on_sale' && show.soldOut;
   const isClosed = isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status);
@@ -57,13 +57,13 @@ function ShowCard({ card: { id, dates, lead: show }, to, isPartial, isEager }: {
     <li className={css.card} data-stock={posterStockOf(id)}>
       <div className={css.poster}>{show.picture ? <img src={show.picture.small} alt="" loading={isEager ? 'eager' : 'lazy'} /> : <Artwork id={id} />}</div>
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
-      {dates.length > 1 && <p className={css.moreDates}>{t`and other dates`}</p>}
+      {show.otherDates && <p className={css.moreDates}>{t`and other dates`}</p>}
       <h2 dir="auto">
         <Link to={to}>{show.productionTitle ?? show.title}</Link>
       </h2>
       <p dir="auto">{show.venue}</p>
       <p className={css.stub}>
-        {isClosed && isPartial && show.productionId ? <span>{t`See all dates`}</span> : <span className={isClosed ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>}
+        {isSoldOut && show.otherDates ? <span>{t`See all dates`}</span> : <span className={isClosed ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>}
         {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? t`Free` : t`from ${{ price: money(Math.min(...prices), currency) }}`}</strong>}
       </p>
       {included && <p className={css.included}>{included}</p>}

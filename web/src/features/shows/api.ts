@@ -10,6 +10,7 @@ export type ShowCategory = Schemas['ShowCategory'];
 export type ShowSales = Schemas['ShowSales'];
 export type Resale = Schemas['ShowResale'];
 export type SeatPlan = Schemas['SeatPlan'];
+export type PlanArea = Schemas['PlanArea'];
 export type SeatPreview = Schemas['SeatPreview'];
 export type SeatColumns = Schemas['SeatColumns'];
 export type AvailabilityUpdate = Schemas['ShowAvailability'];

@@ -1,30 +1,18 @@
-import { beforeEach, expect, test } from 'vitest';
-import { loadOrganiserMessages } from '@/lib/language';
+import { expect, test } from 'vitest';
 import { applyUpdate } from './availability';
 import { stageSide, unpack } from './map/hall';
-import { csvOf, nextRow } from './seller/blocks';
-
-beforeEach(loadOrganiserMessages);
-
-const block = { section: 'Left, "upper"', firstRow: 'z', rows: '1', seats: '3', aisles: '1', category: 'A' };
 
 test('changes flip runs of seats across bytes', () => {
   const bits = applyUpdate(new Uint8Array(), { free: '/38=' });
   expect([...applyUpdate(bits, { changes: [6, 3, 6, 1] })]).toEqual([0x3f, 0xfe]);
 });
 
-test('rows count on in numbers or letters', () => {
-  expect(['9', '01', 'A', 'Z', 'AZ', 'ZZ'].map(nextRow)).toEqual(['10', '02', 'B', 'AA', 'BA', 'AAA']);
-});
-
-test('an aisle of the form is a gap in the positions', () => {
-  expect(csvOf([block]).split('\n').slice(1)).toEqual([-2, 0, 1].map((x, i) => `"Left, ""upper""",Z,${i + 1},"A",${x}`));
-});
-
-test('the form names the block that is wrong', () => {
-  expect(() => csvOf([block, block])).toThrow('Block 2: this section already has a row Z.');
-  expect(() => csvOf([{ ...block, rows: '1.5' }])).toThrow('whole numbers');
-  expect(() => csvOf([{ ...block, rows: '1000000000' }])).toThrow('at most 250,000');
+test('a changed plan has its rows in order, and each seat keeps the index of its ID', () => {
+  const piece = (position: number, x: number, seats: string[]) => ({ section: 0, row: 'A', position, lines: [{ category: 0, x, y: 0, dx: 10, dy: 0, seats }] });
+  const rows = [piece(1, 10, ['1', '2']), { ...piece(0, 0, ['']), row: '', absent: true }, piece(0, 0, ['0'])];
+  const hall = unpack({ firstTicketId: '0', categories: ['A'], sections: ['Stalls'], rows });
+  expect(hall.sections[0]?.rows.map((row) => row.seats.map(({ label, index }) => `${label}@${index}`))).toEqual([['0@3', '1@0', '2@1']]);
+  expect(hall.places.map((seat) => seat?.label)).toEqual(['1', '2', undefined, '0']);
 });
 
 test('the stage is where the rows are counted from, and an arena has none', () => {

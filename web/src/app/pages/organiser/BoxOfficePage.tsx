@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { Loading } from '@/components/Loading';
 import { Notice } from '@/components/Notice';
 import { Page, PageHead, Section } from '@/components/Page';
-import { hasEnded } from '@/components/ShowSelect';
+import { hasEnded, type ListedShow } from '@/components/ShowSelect';
 import { CashReport } from '@/features/boxOffice/CashReport';
 import { Sold } from '@/features/boxOffice/Sold';
 import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
@@ -24,7 +24,7 @@ const show_poll_ms = 10_000;
 
 const late_sales_ms_max = 31 * 86_400_000;
 
-const isOpen = (show: Show): boolean => show.status !== 'draft' && show.status !== 'cancelled' && serverNow() < Date.parse(show.endsAtUtc ?? show.startsAtUtc) + late_sales_ms_max;
+const isOpen = (show: ListedShow): boolean => show.status !== 'draft' && show.status !== 'cancelled' && serverNow() < Date.parse(show.endsAtUtc ?? show.startsAtUtc) + late_sales_ms_max;
 
 export function BoxOfficePage(): ReactNode {
   return (

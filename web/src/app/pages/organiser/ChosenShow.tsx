@@ -5,14 +5,14 @@ import { Fragment, type ReactNode } from 'react';
 import { Loading } from '@/components/Loading';
 import { Notice } from '@/components/Notice';
 import css from '@/components/office.module.css';
-import { ShowSelect } from '@/components/ShowSelect';
+import { type ListedShow, ShowSelect } from '@/components/ShowSelect';
 import { type Show, showQuery } from '@/features/shows/api';
 import { hasStatus } from '@/lib/api';
 import { navigate, useLocation } from '@/lib/router';
 import { useSeller } from '@/lib/seller';
 
 interface Props {
-  offers: (show: Show) => boolean;
+  offers: (show: ListedShow) => boolean;
   poll_ms?: number;
   children: (show: Show) => ReactNode;
 }

@@ -30,7 +30,7 @@ export function MyShowsPage() {
           <CreateButtons />
         </PageHead>
         <ApprovalNotice />
-        <ShowList path="/api/shows/mine?limit=24" organisation={organisation} />
+        <ShowList path="/api/shows/mine?limit=24&group=production" organisation={organisation} />
       </Page>
     </SignedIn>
   );

@@ -31,7 +31,7 @@ function RowPicker({ hall, legend, stateOf, onToggle }: SeatChoice) {
         {hall.sections.length > 1 && (
           <Select label={t`Section`} value={at.section} options={hall.sections.map((each, i) => [i, withFree(each.name, each.rows)])} onChange={(section) => setAt({ section: Number(section), row: 0 })} />
         )}
-        <Select label={t`Row`} value={at.row} options={rows.map((each, i) => [i, withFree(each.label, [each])])} onChange={(row) => setAt({ ...at, row: Number(row) })} />
+        {rows.some(({ label }) => label) && <Select label={t`Row`} value={at.row} options={rows.map((each, i) => [i, withFree(each.label, [each])])} onChange={(row) => setAt({ ...at, row: Number(row) })} />}
       </div>
       <ul aria-label={t`Seats`}>
         {shown.map((seat) => (

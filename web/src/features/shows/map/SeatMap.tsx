@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import css from '../shows.module.css';
+import { contains } from './areas';
 import { colourOf, drawHall, isInView } from './draw';
 import { type Hall, neighbour, pitch, type Point, type Seat, seatAt, type SeatState, stageSide } from './hall';
 import { kind_signs, kindNames, nameWithKind } from './kinds';
@@ -10,9 +11,9 @@ import { useGestures, useView } from './useView';
 
 const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen`, held: t`house seat` });
 
-const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
-const zoom_step = 1.8;
-const zoomKeys: Record<string, number> = { '+': zoom_step, '=': zoom_step, '-': 1 / zoom_step };
+export const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
+export const zoom_step = 1.8;
+export const zoomKeys: Record<string, number> = { '+': zoom_step, '=': zoom_step, '-': 1 / zoom_step };
 // Below these scales a seat is too small to hit, and a tap zooms in instead.
 const touch_scale_min = 2.4;
 const mouse_scale_min = 0.9;
@@ -23,17 +24,18 @@ export interface SeatChoice {
   legend: string[]; // by category of the hall; empty for one that is not for sale
   stateOf: (seat: Seat) => SeatState;
   onToggle?: (seat: Seat) => void;
+  onStanding?: (category: string) => void; // a standing area was tapped
 }
 
 /** An outline is a held seat on a seller's map, and a resale on a buyer's. `hasHeld` and `hasResales` explain it. */
-export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false, hasResales = false }: SeatChoice & { hasHeld?: boolean; hasResales?: boolean }) {
+export function SeatMap({ hall, legend, stateOf, onToggle, onStanding, hasHeld = false, hasResales = false }: SeatChoice & { hasHeld?: boolean; hasResales?: boolean }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const helpId = useId();
   const stage = useMemo(() => stageSide(hall), [hall]);
   const viewport = useView(canvas, hall);
   const { view, move } = viewport;
   const [cursorIndex, setCursor] = useState(-1);
-  const cursor = hall.seats[cursorIndex];
+  const cursor = hall.places[cursorIndex];
   useEffect(() => {
     const draw = () => canvas.current && drawHall(canvas.current, hall, view, stateOf, cursor);
     const frame = requestAnimationFrame(draw);
@@ -47,6 +49,8 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false, hasR
 
   const zoom = (factor: number) => move(({ scale }) => ({ scale: scale * factor }));
   const gestures = useGestures(viewport, (at, isTouch) => {
+    const standing = hall.areas.find((area) => area.kind === 'standing' && contains(area, at));
+    if (standing && onStanding && !seatAt(hall, at)) return onStanding(standing.text);
     if (view.scale < (isTouch ? touch_scale_min : mouse_scale_min)) return move(({ scale }) => ({ ...at, scale: Math.min(close_scale, scale * 8) }));
     const seat = seatAt(hall, at);
     if (!seat) return;
@@ -63,7 +67,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false, hasR
     const state = stateOf(seat);
     return state === 'resale' ? t`Resale` : legend[seat.category] === '' ? t`not for sale` : `${legend[seat.category]}, ${seatStates()[state]}`;
   };
-  const freeAfter = (index: number) => hall.seats.find((seat) => seat.index > index && stateOf(seat) === 'free');
+  const freeAfter = (index: number) => hall.places.find((seat) => seat && seat.index > index && stateOf(seat) === 'free');
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const [way, factor] = [arrows[event.key], zoomKeys[event.key]];

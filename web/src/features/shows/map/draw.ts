@@ -1,4 +1,5 @@
 // Draws the visible part of a hall. From far away, alike neighbours are one stroke.
+import { drawArea } from './areas';
 import { type Hall, pitch, type Point, type Row, type Seat, type SeatState } from './hall';
 
 /** The point of the hall in the middle of the canvas, and CSS pixels per unit. */
@@ -108,12 +109,20 @@ function drawSectionNames(pen: Pen, hall: Hall, view: View, font: (size: number)
   const topEdge = view.y - view.height / 2 / view.scale;
   pen.font = font(size);
   pen.textAlign = isFar ? 'center' : 'left';
+  const tables = new Set(hall.areas.flatMap(({ kind, text }) => (kind === 'table' ? text : [])));
   for (const { name, left, right, top, bottom } of hall.sections) {
+    if (tables.has(name)) continue;
     const room = right - left + (isFar ? 1 : 4) * pitch;
     if (pen.measureText(name).width > 1.4 * room || right < leftEdgeOf(view) || bottom < topEdge + size) continue;
     const above = { x: Math.max(left - pitch / 2, leftEdgeOf(view) + size / 2), y: Math.max(top - 0.7 * pitch - size / 2, topEdge + size) };
     write(pen, name, isFar ? { x: (left + right) / 2, y: (top + bottom) / 2 } : above, room);
   }
+}
+
+// Such a row, as a bench along a side wall is, has its name below it.
+function isUpright({ seats }: Row): boolean {
+  const [first, last] = [seats[0], seats.at(-1)];
+  return first !== undefined && last !== undefined && Math.abs(last.y - first.y) > 2 * Math.abs(last.x - first.x);
 }
 
 // A row is named at its left end, or at the edge of the view if that end lies beyond it. Where rows are too
@@ -123,13 +132,19 @@ function drawRowNames(pen: Pen, seats: Seat[], view: View, font: (size: number) 
   if (pitch_px < dots_from) return;
   const size = Math.max(9, Math.min(0.7 * pitch_px, 13)) / view.scale;
   const leftmost = new Map<Row, Seat>();
-  for (const seat of seats) if (seat.x < (leftmost.get(seat.row)?.x ?? Infinity)) leftmost.set(seat.row, seat);
+  for (const seat of seats) if (!isUpright(seat.row) && seat.x < (leftmost.get(seat.row)?.x ?? Infinity)) leftmost.set(seat.row, seat);
   pen.font = font(size);
   pen.textAlign = 'right';
   for (const [row, { x, y }] of leftmost) {
     if (pitch_px < all_rows_from && row.section.rows.indexOf(row) % 2 === 1) continue;
     const width = Math.min(pen.measureText(row.label).width, 2 * pitch);
     write(pen, row.label, { x: Math.max(x - 0.8 * pitch, leftEdgeOf(view) + width + size / 4), y }, 2 * pitch);
+  }
+  pen.textAlign = 'center';
+  for (const row of new Set(seats.map(({ row }) => row))) {
+    if (!isUpright(row)) continue;
+    const { x, y } = row.seats.reduce((lowest, seat) => (seat.y > lowest.y ? seat : lowest));
+    write(pen, row.label, { x, y: y + 0.6 * pitch + size / 2 }, pitch);
   }
 }
 
@@ -143,6 +158,7 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
   canvas.height = view.height * devicePixelRatio;
   pen.setTransform(scale, 0, 0, scale, canvas.width / 2 - view.x * scale, canvas.height / 2 - view.y * scale);
 
+  for (const area of hall.areas) drawArea(pen, area, { ink, font, scale: view.scale });
   const seats = hall.seats.filter((seat) => isInView(seat, view, pitch));
   (view.scale * pitch < dots_from ? drawStrokes : drawDots)(pen, seats, stateOf);
   drawMarked(pen, seats.filter((seat) => seat.kind !== 'ordinary' || isOutlined(stateOf(seat))), view, stateOf, { ink, paper });

@@ -1,6 +1,7 @@
 // A seating plan unpacked for drawing and for finding seats.
 import { seatText } from '@/lib/seat';
-import type { SeatKind, SeatKindRun, SeatPlan } from '../api';
+import type { PlanArea, SeatKind, SeatKindRun, SeatPlan } from '../api';
+import { cornersOf } from './areas';
 
 export const pitch = 10; // between neighbours
 
@@ -21,48 +22,62 @@ export interface Row {
   section: Section;
   seats: Seat[];
 }
-export interface Section {
-  name: string;
-  rows: Row[];
+export interface Box {
   left: number;
   right: number;
   top: number;
   bottom: number;
 }
-export interface Hall {
+export interface Section extends Box {
+  name: string;
+  rows: Row[];
+}
+export interface Hall extends Box {
   firstTicketId: string;
   categories: string[];
   kinds: SeatKind[]; // that occur in it, besides ordinary seats
   sections: Section[];
   seats: Seat[];
-  width: number;
-  height: number;
+  places: (Seat | undefined)[]; // by index; a changed plan has none for a seat that was removed
+  areas: PlanArea[];
 }
 export type SeatState = 'free' | 'taken' | 'chosen' | 'resale' | 'held'; // only sellers can tell held from taken
 
-export function unpack({ firstTicketId, categories, ...plan }: SeatPlan, runs: SeatKindRun[] = []): Hall {
-  const sections = plan.sections.map((name): Section => ({ name, rows: [], left: Infinity, right: 0, top: Infinity, bottom: 0 }));
-  const hall: Hall = { firstTicketId, categories, kinds: [...new Set(runs.map(({ kind }) => kind))], sections, seats: [], width: 0, height: 0 };
-  for (const packed of plan.rows) {
-    const section = sections[packed.section];
+export const emptyBox = (): Box => ({ left: Infinity, right: -Infinity, top: Infinity, bottom: -Infinity });
+
+export function cover(box: Box, { x, y }: Point): void {
+  box.left = Math.min(box.left, x);
+  box.right = Math.max(box.right, x);
+  box.top = Math.min(box.top, y);
+  box.bottom = Math.max(box.bottom, y);
+}
+
+export function unpack({ firstTicketId, categories, areas = [], ...plan }: SeatPlan, runs: SeatKindRun[] = []): Hall {
+  const sections = plan.sections.map((name): Section => ({ name, rows: [], ...emptyBox() }));
+  const hall: Hall = { firstTicketId, categories, kinds: [...new Set(runs.map(({ kind }) => kind))], sections, seats: [], places: [], areas, ...emptyBox() };
+  // The pieces of a changed plan's rows come in the order of their IDs.
+  let count = 0;
+  const pieces = plan.rows.map((piece) => ({ ...piece, first: count, end: (count += piece.lines.reduce((sum, line) => sum + line.seats.length, 0)) }));
+  hall.places = Array.from({ length: count });
+  for (const piece of pieces.filter(({ absent }) => !absent).sort((a, b) => (a.position ?? 0) - (b.position ?? 0))) {
+    const section = sections[piece.section];
     if (!section) continue;
-    const row: Row = { label: packed.row, section, seats: [] };
-    section.rows.push(row);
-    for (const line of packed.lines) {
+    let row = section.rows.at(-1);
+    if (row?.label !== piece.row) section.rows.push((row = { label: piece.row, section, seats: [] }));
+    let index = piece.first;
+    for (const line of piece.lines) {
       for (const [i, label] of line.seats.entries()) {
-        const seat: Seat = { index: hall.seats.length, label, category: line.category, kind: 'ordinary', row, x: line.x + i * line.dx, y: line.y + i * line.dy, startsLine: i === 0 };
+        const seat: Seat = { index, label, category: line.category, kind: 'ordinary', row, x: line.x + i * line.dx, y: line.y + i * line.dy, startsLine: i === 0 };
         row.seats.push(seat);
         hall.seats.push(seat);
-        section.left = Math.min(section.left, seat.x);
-        section.right = Math.max(section.right, seat.x);
-        section.top = Math.min(section.top, seat.y);
-        section.bottom = Math.max(section.bottom, seat.y);
-        hall.width = Math.max(hall.width, seat.x);
-        hall.height = Math.max(hall.height, seat.y);
+        hall.places[index++] = seat;
+        cover(section, seat);
+        cover(hall, seat);
       }
     }
   }
-  for (const { first, count, kind } of runs) for (const seat of hall.seats.slice(first, first + count)) seat.kind = kind;
+  for (const corner of areas.flatMap(cornersOf)) cover(hall, corner);
+  for (const { first, count, kind } of runs) for (const seat of hall.places.slice(first, first + count)) if (seat) seat.kind = kind;
   return hall;
 }
 
@@ -75,10 +90,11 @@ export const nameOf = (seat: Seat): string => seatText({ section: seat.row.secti
 const middleOf = ({ seats }: Row): Point => ({ x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length, y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length });
 
 /**
- * A plan does not say where the stage is, but rows are counted away from it. It has a side only if two
+ * If a plan does not draw the stage, the rows tell, as they are counted away from it. It has a side only if two
  * thirds of the seats face that way, so an arena has none.
  */
-export function stageSide({ sections, seats }: Hall): 'top' | 'bottom' | undefined {
+export function stageSide({ sections, seats, areas }: Hall): 'top' | 'bottom' | undefined {
+  if (areas.some(({ kind }) => kind === 'stage')) return undefined;
   const { compare } = new Intl.Collator('en', { numeric: true });
   const facing = { top: 0, bottom: 0 };
   for (const section of sections) {

@@ -1,7 +1,7 @@
 // Which part of a hall a canvas shows, and the gestures that change it: drag, pinch and tap.
 import { type PointerEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { View } from './draw';
-import { type Hall, pitch, type Point } from './hall';
+import { type Box, pitch, type Point } from './hall';
 
 const scale_max = 6;
 const margin = 3 * pitch;
@@ -13,14 +13,14 @@ const whole: Camera = { x: 0, y: 0, scale: 0 };
 const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value));
 const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
 
-function confined(camera: Camera, hall: Hall, { width, height }: { width: number; height: number }): View {
-  const fit = Math.min(width / (hall.width + 2 * margin), height / (hall.height + 2 * margin), scale_max);
+function confined(camera: Camera, hall: Box, { width, height }: { width: number; height: number }): View {
+  const fit = Math.min(width / (hall.right - hall.left + 2 * margin), height / (hall.bottom - hall.top + 2 * margin), scale_max);
   const scale = clamp(camera.scale, fit, scale_max);
-  const inside = (at: number, extent: number, pixels: number) => {
-    const play = Math.max(0, extent / 2 + margin - pixels / 2 / scale);
-    return clamp(at, extent / 2 - play, extent / 2 + play);
+  const inside = (at: number, from: number, to: number, pixels: number) => {
+    const play = Math.max(0, (to - from) / 2 + margin - pixels / 2 / scale);
+    return clamp(at, (from + to) / 2 - play, (from + to) / 2 + play);
   };
-  return { x: inside(camera.x, hall.width, width), y: inside(camera.y, hall.height, height), scale, width, height };
+  return { x: inside(camera.x, hall.left, hall.right, width), y: inside(camera.y, hall.top, hall.bottom, height), scale, width, height };
 }
 
 export interface Viewport {
@@ -29,7 +29,7 @@ export interface Viewport {
   move: (change: (view: View) => Partial<Camera>) => void;
 }
 
-export function useView(canvas: RefObject<HTMLCanvasElement | null>, hall: Hall): Viewport {
+export function useView(canvas: RefObject<HTMLCanvasElement | null>, hall: Box): Viewport {
   const [size, setSize] = useState({ width: 1, height: 1 });
   const [camera, setCamera] = useState(whole);
   useEffect(() => {
@@ -48,7 +48,13 @@ export function useView(canvas: RefObject<HTMLCanvasElement | null>, hall: Hall)
   return { view, isWhole: view.scale <= confined(whole, hall, size).scale, move };
 }
 
-type Handlers = Record<'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel', (event: PointerEvent) => void>;
+/** Where in the hall a pointer on the canvas is. */
+export function pointOf(event: PointerEvent, view: View): Point {
+  const box = event.currentTarget.getBoundingClientRect();
+  return { x: view.x + (event.clientX - box.left - box.width / 2) / view.scale, y: view.y + (event.clientY - box.top - box.height / 2) / view.scale };
+}
+
+export type Handlers = Record<'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel', (event: PointerEvent) => void>;
 
 export function useGestures({ view, move }: Viewport, onTap: (at: Point, isTouch: boolean) => void): Handlers {
   const pointers = useRef(new Map<number, Point>());
@@ -73,10 +79,7 @@ export function useGestures({ view, move }: Viewport, onTap: (at: Point, isTouch
     },
     onPointerUp(event) {
       if (!pointers.current.delete(event.pointerId) || travelled.current > tap_slack_px) return;
-      const box = event.currentTarget.getBoundingClientRect();
-      const x = view.x + (event.clientX - box.left - box.width / 2) / view.scale;
-      const y = view.y + (event.clientY - box.top - box.height / 2) / view.scale;
-      onTap({ x, y }, event.pointerType === 'touch');
+      onTap(pointOf(event, view), event.pointerType === 'touch');
     },
     onPointerCancel: (event) => void pointers.current.delete(event.pointerId),
   };

@@ -15,8 +15,7 @@ test('an incomplete series is empty, and an endless one stops just above the lim
   expect(datesOf({ ...series, first: '0002-01-01' })).toHaveLength(dates_max + 1);
 });
 
-test('a production has one card, led by its first date that can be bought', () => {
-  const show = (id: string, over: Partial<Show>): Show => ({ id, startsAtUtc: id, status: 'on_sale', soldOut: false, productionId: 'p', ...over }) as Show;
-  const cards = cardsOf([show('1', { status: 'cancelled' }), show('2', { productionId: undefined }), show('3', { soldOut: true }), show('5', {}), show('4', {})]);
-  expect(cards.map(({ id, lead, dates }) => [id, lead.id, dates.length])).toEqual([['p', '4', 4], ['2', '2', 1]]);
+test('a production has one card, also if a later page has it again', () => {
+  const show = (id: string, productionId?: string): Show => ({ id, productionId }) as Show;
+  expect(cardsOf([show('1', 'p'), show('2'), show('3', 'p')]).map(({ id }) => id)).toEqual(['1', '2']);
 });

@@ -62,12 +62,12 @@ test('aisles are added singly or all at once, and can be removed', async () => {
   expect(lastPath()).toBe('/api/shows/s/seats?aisles=all');
 });
 
-test('a mistake in the form of rows and seats is shown', async () => {
-  await choose(() => preview);
-  await press('Discard');
-  await userEvent.clear(screen.getByLabelText('Rows'));
-  await press('Preview');
-  await screen.findByText(/must be whole numbers/);
+test('a file without categories is imported once the seller has seen its ignored columns', async () => {
+  const plain = { ...columns, used: { row: 'Row', seat: 'Ref' }, ignored: ['Note'], ignoredCount: 1 };
+  await choose((query) => (query.has('preview') ? { ...preview, columns: plain } : show));
+  await screen.findByText('Ignored: Note.');
+  await press('Import 9 seats');
+  expect(lastPath()).toBe('/api/shows/s/seats?categoryColumn=');
 });
 
 test('only a price that is missing has a field', async () => {

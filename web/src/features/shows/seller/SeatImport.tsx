@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { Button } from '@/components/Button';
+import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors, outcomeProps } from '@/components/Notice';
@@ -15,10 +15,8 @@ import { isProduction, isSameName, keyOf, pathOf, type SeatPreview, type Staged 
 import { type SeatState, unpack } from '../map/hall';
 import { SeatMap } from '../map/SeatMap';
 import css from '../shows.module.css';
-import { BlockForm } from './BlockForm';
-import { type Block, csvOf } from './blocks';
 import { AisleChoices, ColumnChoices, UnsoldChoices } from './SeatChoices';
-import { type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
+import { confirmed, type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
 import { upload } from './upload';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
@@ -40,36 +38,28 @@ export function SeatImport({ show, onUnsaved }: { show: Staged; onUnsaved?: OnUn
     preview.reset();
     setReading({});
   };
-  const open = (file: File, isUploaded: boolean) => {
-    setReading({});
-    change({ file, isUploaded, mapping: {}, aisles: [], unsold: [] });
-  };
-  const openBlocks = (blocks: Block[]) => {
-    try {
-      open(new File([csvOf(blocks)], 'seats.csv'), false);
-    } catch (invalid) {
-      preview.reset();
-      setReading({ error: invalid });
-    }
-  };
   const choose = (input: HTMLInputElement) => {
-    if (input.files?.[0]) open(input.files[0], true);
+    const file = input.files?.[0];
+    if (!file) return;
+    setReading({});
+    change({ file, mapping: {}, aisles: [], unsold: [] });
     input.value = ''; // so that the corrected file can be chosen again
   };
   return (
     <div className={css.stack}>
-      {source?.isUploaded && columns && <ColumnChoices columns={columns} source={source} onChange={change} />}
+      {source && columns && <ColumnChoices columns={columns} source={source} onChange={change} />}
       {source && found && <Preview show={show} source={source} found={found} isStale={preview.isPending} onChange={change} onClose={close} />}
-      {/* Stays mounted, so that discarding a preview keeps what was typed. */}
-      <div hidden={found !== undefined}>
-        <div className={css.stack}>
+      {!found && (
+        <>
           <p role="status">{seatsText(show)}</p>
-          <Field type="file" accept=".csv,.tsv,.txt,.json" label={t`CSV file or pretix seating plan`} hint={t`CSV needs the columns section, row, seat, and category or price. You can map columns with other names. List each row from left to right. At most 250,000 seats.`} onChange={(event) => choose(event.target)} />
-          {preview.isPending && !found && <Progress share={share} />}
+          <div>
+            <ButtonLink to={`${pathOf(show).replace('/api', '')}/manage?tab=hall`}>{t`Draw the hall`}</ButtonLink>
+          </div>
+          <Field type="file" accept=".csv,.tsv,.txt,.json" label={t`CSV file or pretix seating plan`} hint={t`CSV needs the columns row and seat, and can have section, category and price. You can map columns with other names. List each row from left to right. At most 250,000 seats.`} onChange={(event) => choose(event.target)} />
+          {preview.isPending && <Progress share={share} />}
           <ErrorNotice error={error} />
-          <BlockForm category={show.categories.find((each) => each.seats !== undefined && !each.sharesWith)?.name} onPreview={openBlocks} />
-        </div>
-      </div>
+        </>
+      )}
     </div>
   );
 }
@@ -118,7 +108,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       const unpriced = added.filter(({ price }) => price === null).map(({ name }) => ({ field: priceField(name), message: t`Enter a price for ${{ category: name }}.` }));
       if (unpriced.length > 0) throw new ApiError(400, unpriced, 0);
       if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...inOwnOrder(show.categories), ...added] } });
-      return upload<Staged>(seatsPath(pathOf(show), source), source.file, setShare);
+      return upload<Staged>(seatsPath(pathOf(show), confirmed(source, found.columns)), source.file, setShare);
     },
     onSuccess: (stored) => {
       client.setQueryData(keyOf(show), stored);
@@ -131,7 +121,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       <h3 {...outcomeProps}>{t`Preview: ${plural({ seats: found.seats }, { one: '# seat', other: '# seats' })} in ${plural({ rows: found.plan.rows.length }, { one: '# row', other: '# rows' })}`}</h3>
       <AisleChoices found={found} source={source} onChange={onChange} />
       <PlanMap found={found} />
-      {source.isUploaded && <UnsoldChoices found={found} source={source} onChange={onChange} />}
+      <UnsoldChoices found={found} source={source} onChange={onChange} />
       <div className={css.fields}>
         {found.categories.map(({ name, seats }, i) =>
           known[i] === undefined ? (

@@ -55,7 +55,7 @@ function Editor({ show, bits, hall, marks }: Props & { hall: Hall; marks: Marks 
     (seat: Seat): SeatState => (chosen.has(seat.index) ? 'chosen' : held.has(seat.index) ? 'held' : !bits || isSet(bits, seat.index) || seat.kind === 'unsold' ? 'free' : 'taken'),
     [bits, chosen, held],
   );
-  const seats = [...chosen].flatMap((index) => hall.seats[index] ?? []);
+  const seats = [...chosen].flatMap((index) => hall.places[index] ?? []);
   const mark = useMutation({
     mutationFn: ({ route, ...rest }: Marking) => command<Marks>('POST', `${pathOf(show)}/${route}`, { body: { ...rest, ticketIds: seats.map((seat) => ticketIdOf(hall, seat)) } }),
     onSuccess: (stored) => {
@@ -79,7 +79,7 @@ function Editor({ show, bits, hall, marks }: Props & { hall: Hall; marks: Marks 
     </Button>
   );
   const namesOf = (some: Seat[]): string => some.slice(0, names_shown).map(nameOf).join('; ') + (some.length > names_shown ? '; …' : '');
-  const taken = marks.taken.flatMap((id) => hall.seats[indexOf(hall, id)] ?? []);
+  const taken = marks.taken.flatMap((id) => hall.places[indexOf(hall, id)] ?? []);
   const choice = { hall, legend: hall.categories, stateOf, onToggle };
   return (
     <div className={css.marking}>

@@ -5,8 +5,6 @@ import { isPlan, upload } from './upload';
 
 export interface SeatFile {
   file: File;
-  /** False for the file that the form of rows and seats makes. */
-  isUploaded: boolean;
   mapping: SeatColumns['used'];
   /** IDs of warnings. */
   aisles: number[] | 'all';
@@ -35,7 +33,10 @@ export async function readSeats(owner: string, source: SeatFile, onProgress: (sh
     const found = await upload<SeatPreview>(seatsPath(owner, source, 'preview'), source.file, onProgress);
     return { found, columns: found.columns };
   } catch (error) {
-    if (!hasStatus(error, 400) || !source.isUploaded || (await isPlan(source.file))) return { error };
+    if (!hasStatus(error, 400) || (await isPlan(source.file))) return { error };
     return { error, columns: await upload<SeatColumns>(seatsPath(owner, source, 'columnsOnly'), source.file, onProgress).catch(() => undefined) };
   }
 }
+
+/** The server imports a file without categories only if it is told that no ignored column has them. */
+export const confirmed = (source: SeatFile, columns: SeatColumns | undefined): SeatFile => (columns && !columns.used.category && !columns.used.price ? { ...source, mapping: { ...source.mapping, category: '' } } : source);

@@ -1,12 +1,13 @@
 // A production's dates with their sales, and those that have not followed its latest change.
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useEffect, useState } from 'react';
+import { Calendar, listed_dates_max, useDay } from '@/components/Calendar';
 import { Check } from '@/components/Check';
 import { Loading, NextPage } from '@/components/Loading';
 import css from '@/components/office.module.css';
 import { Section } from '@/components/Page';
 import type { Production } from '@/features/shows/api';
-import { DateList } from '@/features/shows/productions/DateList';
+import { DateList, isOpenDate, ZoneNote } from '@/features/shows/productions/DateList';
 import { serverNow } from '@/lib/clock';
 import { rowsIn } from '@/lib/office';
 import { Link } from '@/lib/router';
@@ -18,7 +19,11 @@ export function ProductionDates({ production }: { production: Production }): Rea
   const { id, dates, timeZone } = production;
   const past = dates.filter(({ startsAtUtc }) => Date.parse(startsAtUtc) < serverNow()).length;
   const [hasPast, setHasPast] = useState(past === dates.length);
-  const list = useDates({ productionId: id, ...(hasPast ? {} : fromToday()) });
+  const marked = dates.map((date) => ({ startsAt: date.startsAt, isOpen: isOpenDate(date) }));
+  const [day, setDay] = useDay(id, marked);
+  const hasCalendar = dates.length > listed_dates_max;
+  const start = hasCalendar ? { from: day, timeZone } : hasPast ? {} : fromToday();
+  const list = useDates({ productionId: id, ...start });
   const { refetch } = list;
   const states = dates.map(({ status }) => status).join();
   useEffect(() => void refetch({ cancelRefetch: false }), [refetch, states]);
@@ -29,10 +34,7 @@ export function ProductionDates({ production }: { production: Production }): Rea
   if (!list.data && list.failureReason)
     return <DateList production={production} to={(date) => `/shows/${date.id}/manage`} />;
   return (
-    <Section
-      title={t`Dates`}
-      beside={<p className={css.small}>{t`Times in ${{ zone: timeZone }}`}</p>}
-    >
+    <Section title={t`Dates`} beside={<ZoneNote production={production} />}>
       {behind.length > 0 && (
         <ul>
           {behind.map((date) => (
@@ -49,7 +51,8 @@ export function ProductionDates({ production }: { production: Production }): Rea
           ))}
         </ul>
       )}
-      {past > 0 && (
+      {hasCalendar && <Calendar dates={marked} day={day} onChange={setDay} />}
+      {past > 0 && !hasCalendar && (
         <Check
           checked={hasPast}
           onChange={({ target }) => setHasPast(target.checked)}

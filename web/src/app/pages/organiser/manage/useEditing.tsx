@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { Section } from '@/components/Page';
 import { isProduction, type Staged } from '@/features/shows/api';
+import { ShowHall } from '@/features/shows/editor/ShowHall';
 import { PictureForm } from '@/features/shows/seller/PictureForm';
 import { PriceList } from '@/features/shows/seller/PriceList';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
@@ -21,6 +22,7 @@ interface Editing {
 export function useEditing(show: Staged, marks: ReactNode): Editing {
   const { may } = useSeller();
   const [hasSeats, setSeats] = useState(false);
+  const [hasDrawing, setDrawing] = useState(false);
   const [hasPrices, setPrices] = useState(false);
   const [hasDetails, setDetails] = useState(false);
   const [hasRules, setRules] = useState(false);
@@ -58,11 +60,17 @@ export function useEditing(show: Staged, marks: ReactNode): Editing {
       <PriceList show={show} />
     </>
   );
+  const hall = (
+    <Section title={t`Hall`}>
+      <ShowHall show={show} onUnsaved={setDrawing} />
+    </Section>
+  );
   const details = <Section title={t`Details`}>{form('details', setDetails)}</Section>;
   const rules = <Section title={t`Sale rules`}>{form('rules', setRules)}</Section>;
   return {
     tabs: [
       (imports || hasMarks) && { name: 'seats', label: t`Seats`, content: seats, isForm: imports },
+      edits && { name: 'hall', label: t`Hall`, content: hall, isForm: true },
       edits && { name: 'prices', label: t`Prices`, content: prices, isForm: true },
       edits && {
         name: 'extras',
@@ -76,6 +84,7 @@ export function useEditing(show: Staged, marks: ReactNode): Editing {
     ],
     unsaved: [
       hasSeats && t`Import or discard the previewed seats first.`,
+      hasDrawing && t`Save or discard your changes to the hall first.`,
       hasPrices && t`Save your changes to the prices first.`,
       hasExtras && t`Save your changes to the extras and questions first.`,
       hasDetails && t`Save your changes to the details first.`,

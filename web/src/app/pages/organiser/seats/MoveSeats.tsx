@@ -53,7 +53,7 @@ function Move({ sale, show, onMoved }: { sale: Sale; show: Show; onMoved: () => 
   const { hall } = seats;
   if (!hall) return <Loading query={seats.plan} />;
   const tickets = sale.items.flatMap(({ ticketId, status }) => {
-    const seat = hall.seats[indexOf(hall, ticketId)];
+    const seat = hall.places[indexOf(hall, ticketId)];
     return seat && status === 'valid' ? { ticketId, seat } : [];
   });
   if (tickets.length === 0) return <p className="soft">{t`This order has no valid ticket with a seat.`}</p>;

@@ -16,7 +16,7 @@ export function useSeatTitles(sale: Sale, known: Order['tickets'] = []): Sale {
   const seatOf = (ticketId: string): string | undefined => {
     const ticket = ticketOf(ticketId);
     if (ticket) return ticket.seat ? seatText(ticket) : undefined;
-    const seat = hall?.seats[indexOf(hall, ticketId)];
+    const seat = hall?.places[indexOf(hall, ticketId)];
     return seat && nameOf(seat);
   };
   const title = sale.show?.title ?? show?.title;
