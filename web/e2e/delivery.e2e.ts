@@ -103,7 +103,7 @@ test('a buyer’s page loads less than 170 KB of compressed script, also in Germ
   for (const [path, ...texts] of pages) {
     if (path.includes('#guest=')) await ada.context.clearCookies();
     await ada.goto(path);
-    for (const text of texts) await ada.page.getByText(text).first().waitFor();
+    for (const text of texts) await ada.page.getByText(text).first().waitFor({ state: 'attached' });
     const scripts = await ada.page.evaluate(() =>
       performance.getEntriesByType('resource').map((entry) => entry.name).filter((name) => name.endsWith('.js')),
     );

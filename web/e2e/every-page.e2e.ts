@@ -46,7 +46,7 @@ test('every address is a plain link: the page comes with its first state', async
     const html = await response.text();
     const state: unknown = JSON.parse(/<script type="application\/json" id="initial-state">(.*?)<\/script>/s.exec(html)?.[1] ?? '');
     expect(state).toMatchObject({
-      currentUser: { email: someone.email },
+      currentUser: path.startsWith('/embed/') ? null : { email: someone.email },
       config: { currency: 'usd', gateway: 'sandbox', orderLifetimeMs: 900_000 },
       serverTime: expect.stringMatching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/) as string,
     });

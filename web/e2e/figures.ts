@@ -4,6 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fillDemo } from './support/demo';
+import { add } from './support/editor';
 import { withNode } from './support/house';
 
 const tickets = 200;
@@ -139,3 +140,29 @@ async function load(rate: number, slowPath?: string) {
   await shop.showOut();
   return result;
 }
+
+test('the frames of dragging a block among 5,000 seats', async () => {
+  const [owner] = await house.signedIn('owner');
+  const { page } = owner;
+  await owner.goto('/halls/new');
+  for (let block = 0; block < 5; ++block) await add(page, 'Block of rows', { Rows: '20', 'Seats per row': '50', Across: `${54 * (block - 2)}`, Down: '0' });
+  const devtools = await owner.context.newCDPSession(page);
+  await devtools.send('Performance.enable');
+  const busy_ms = async () => 1_000 * ((await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN);
+  const canvas = page.getByRole('application');
+  await canvas.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = (await canvas.boundingBox()) ?? expect.unreachable();
+  const frames: number[] = [];
+  const measure = async (step: () => Promise<void>) => {
+    const before = await busy_ms();
+    await step();
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    return (await busy_ms()) - before;
+  };
+  await page.mouse.move(x + width / 2, y + height / 2);
+  const lifting = await measure(() => page.mouse.down());
+  for (let frame = 1; frame <= 120; ++frame) frames.push(await measure(() => page.mouse.move(x + width / 2 + frame, y + height / 2 + frame)));
+  const dropping = await measure(() => page.mouse.up());
+  expect(Number(await page.getByLabel('Down').inputValue())).toBeGreaterThan(10);
+  console.log(`main thread, in ms: ${median(frames).toFixed(1)} for a frame (at most ${Math.max(...frames).toFixed(1)}), ${lifting.toFixed(1)} to lift, ${dropping.toFixed(1)} to drop`);
+});

@@ -8,6 +8,7 @@ import { approve, openShop } from './payments/scene';
 import { Caller, type Shop } from './payments/shop';
 import { openBrowser, Visitor } from './support/browser';
 import { Client, password } from './support/client';
+import { choosePart, drawVillageHall } from './support/editor';
 import { chooseSeats, enterInvoiceDetails, enterTwelveNights, fill, importPlan, openTab, press, sees } from './support/season';
 
 const desk = { width: 1000, height: 540 }; // a map's height follows the window's
@@ -71,6 +72,16 @@ test('a first production', async () => {
   await openTab(page, 'Dates and sales');
   await sees(page, /^0 of/);
   await keep('production-on-sale', page.getByRole('heading', { level: 1 }), region(page, 'Dates'));
+});
+
+test('a drawn hall', async () => {
+  const { owner } = await openTheatre();
+  const { page } = owner;
+  await page.setViewportSize({ ...desk, height: 800 });
+  await owner.goto('/halls/new');
+  await drawVillageHall(page);
+  await choosePart(page, 'Stalls');
+  await keep('hall-editor', page.getByRole('group', { name: 'Add to the hall' }), page.getByLabel('Curve in degrees'));
 });
 
 test('an on-sale, the door and the end of the month', async () => {

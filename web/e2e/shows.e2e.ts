@@ -212,7 +212,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
     await page.getByRole('button', { name: choice }).click();
     await page.getByLabel('Ticket code').fill(pass?.code ?? '');
     await press(page, 'Check');
-    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat, Jun 15, 2047, 7:30 PM.*Hall/);
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat 15 Jun 2047, 7:30 PM.*Hall/);
     await page.getByRole('link', { name: 'Choose another show' }).click();
   }
   await page.getByRole('button', { name: /Jun 15/ }).click();

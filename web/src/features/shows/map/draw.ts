@@ -112,9 +112,10 @@ function drawSectionNames(pen: Pen, hall: Hall, view: View, font: (size: number)
   const tables = new Set(hall.areas.flatMap(({ kind, text }) => (kind === 'table' ? text : [])));
   for (const { name, left, right, top, bottom } of hall.sections) {
     if (tables.has(name)) continue;
-    const room = right - left + (isFar ? 1 : 4) * pitch;
+    const room = right - left + (isFar ? 1 : 6) * pitch;
     if (pen.measureText(name).width > 1.4 * room || right < leftEdgeOf(view) || bottom < topEdge + size) continue;
-    const above = { x: Math.max(left - pitch / 2, leftEdgeOf(view) + size / 2), y: Math.max(top - 0.7 * pitch - size / 2, topEdge + size) };
+    const overhang = Math.max(0, Math.min(pen.measureText(name).width, room) - (right - left + pitch)) / 2;
+    const above = { x: Math.max(left - pitch / 2 - overhang, leftEdgeOf(view) + size / 2), y: Math.max(top - 0.7 * pitch - size / 2, topEdge + size) };
     write(pen, name, isFar ? { x: (left + right) / 2, y: (top + bottom) / 2 } : above, room);
   }
 }
