@@ -54,7 +54,7 @@ test('a user confirms the address, resets and changes the password, and closes t
 
 test('the operator finds a seller, blocks the account and takes the listing down', async () => {
   const seller = await house.person();
-  const ticket = await seller.sell('Too good to be true', 7);
+  await seller.sell('Too good to be true', 7);
   const operator = await house.visitor();
   const { page } = operator;
   await operator.goto('/operator');
@@ -63,7 +63,8 @@ test('the operator finds a seller, blocks the account and takes the listing down
   await submit(page, 'Look up', { Address: seller.email, Reason: 'a complaint' });
   await submit(page, 'Block account', { Reason: 'fraud' });
   await page.getByRole('button', { name: 'Yes, block it' }).click();
-  await submit(page, 'Take down', { 'Ticket ID': `${house.url}/tickets/${ticket.id}`, Reason: 'no such concert' });
+  await page.getByRole('button', { name: /^Take down…/ }).click();
+  await submit(page, 'Take down', { Reason: 'no such concert' });
   await expectToFit(page, 'operator asked to confirm');
   await page.getByRole('button', { name: 'Yes, take it down' }).click();
   for (const entry of ['Viewed account: a complaint', 'Blocked: fraud', 'Took down: no such concert']) await page.getByText(entry).waitFor();

@@ -4,7 +4,7 @@ import { render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test } from 'vitest';
 import { createQueryClient } from '@/app/boot';
-import { OperatorHolds } from '@/features/holds/Holds';
+import { HoldList } from '@/features/holds/Holds';
 import { Moderation } from '@/features/moderation/Moderation';
 import { Outbox } from '@/features/moderation/Outbox';
 import { loadOrganiserMessages } from '@/lib/language';
@@ -25,9 +25,7 @@ beforeEach(() => {
 function open(): void {
   render(
     <QueryClientProvider client={createQueryClient(null)}>
-      <Moderation token="secret">
-        <OperatorHolds token="secret" />
-      </Moderation>
+      <Moderation tools={{ token: 'secret', reservations: (id) => <HoldList showId={id} bearer="secret" />, statements: () => null }} />
       <Outbox token="secret" />
     </QueryClientProvider>,
   );
@@ -42,14 +40,26 @@ async function submit(name: string, ...values: string[]): Promise<void> {
   await user.click(form.getByRole('button'));
 }
 
+const gala = (id: string) => ({ id, title: 'Gala', venue: 'Town Hall', status: 'on_sale', startsAtUtc: at });
+const press = async (name: RegExp) => user.click(await screen.findByRole('button', { name }));
+
+async function find(text: string): Promise<void> {
+  await user.click(screen.getByLabelText('Title or link'));
+  await user.paste(text);
+  await user.keyboard('{Enter}');
+}
+
 const deletions = () => server.requests('DELETE').map(({ path, body, headers }) => [path, body, headers.get('Authorization')]);
 
 test('a show is taken down by its link after a confirmation, and the audit log names the new actions', async () => {
   const id = newId();
   answer(server, `DELETE /api/admin/shows/${id}`, undefined, 204);
   answer(server, 'GET /api/admin/audit', ['take_down_show', 'end_hold'].map((action) => ({ id: action, action, at, target: id, reason: 'fraud' })));
+  answer(server, `GET /api/shows/${id}`, gala(id));
   open();
-  await submit('Take the show down', `https://tickets.example/shows/${id}`, 'fraud');
+  await find(`https://tickets.example/shows/${id}`);
+  await press(/^Take the show down…/);
+  await submit('Take the show down', 'fraud');
   await user.click(screen.getByRole('button', { name: 'Keep the show' }));
   await user.dblClick(screen.getByRole('button', { name: 'Take the show down' }));
   expect(deletions()).toEqual([]);
@@ -60,15 +70,20 @@ test('a show is taken down by its link after a confirmation, and the audit log n
   screen.getByText('Ended reservation: fraud');
 });
 
-test('a hold is ended with a reason, from the show’s list or by its order', async () => {
+test('a hold is ended with a reason, from the show’s list or its buyer’s', async () => {
   const [show, listed, other] = [newId(), newId(), newId()];
   answer(server, `GET /api/shows/${show}/holds`, [{ orderId: listed, userId: 'ben', quantity: 1, expiresAt: at }]);
   for (const id of [listed, other]) answer(server, `DELETE /api/orders/${id}/hold`, undefined, 204);
+  answer(server, 'GET /api/shows', [gala(show)]);
+  answer(server, 'POST /api/admin/lookups', { orders: [{ id: other, status: 'created', ticket: { title: 'Gala' } }], listings: [], shows: [] });
   open();
-  await submit('List the reservations', show);
+  await find('gala');
+  await press(/^Unpaid reservations/);
   await user.click(await screen.findByRole('button', { name: `End the reservation of order ${listed}` }));
   await submit('Cancel this order', 'hoarding');
-  await submit('End the reservation', other, 'hoarding');
+  await submit('Look up', 'ben@example.com', 'hoarding');
+  await press(new RegExp(`^End the reservation… ${other}`));
+  await submit('End the reservation', 'hoarding');
   expect(deletions()).toHaveLength(1);
   await user.click(screen.getByRole('button', { name: 'Yes, end it' }));
   await screen.findByText('The reservation has ended.');

@@ -10,7 +10,6 @@ import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
 import type { paths } from '@/lib/api-types';
 import { formatDateTime } from '@/lib/format';
-import { idIn } from '@/lib/idIn';
 import { keys } from '@/lib/keys';
 import css from './holds.module.css';
 
@@ -40,26 +39,7 @@ export function SellerHolds({ showId }: { showId: string }): ReactNode {
   );
 }
 
-export function OperatorHolds({ token }: { token: string }): ReactNode {
-  const [showId, setShowId] = useState<string>();
-  const endHold = useEndHold(token);
-  return (
-    <Section title={t`Unpaid reservations`}>
-      <CommandForm label={t`List the reservations`} look="plain" fields={[{ name: 'show', label: t`Show ID or link` }]} run={({ show = '' }) => Promise.resolve(setShowId(idIn(show)))} />
-      {showId && <HoldList key={showId} showId={showId} bearer={token} />}
-      <CommandForm
-        label={t`End the reservation`}
-        look="danger"
-        fields={[{ name: 'order', label: t`ID or link of an unpaid order` }, reasonField()]}
-        confirm={{ question: t`End this reservation?`, consequence: t`The unpaid order is cancelled, its places are released, and the buyer is told.`, yes: t`Yes, end it`, no: t`Keep the reservation` }}
-        run={({ order = '', reason }) => endHold(idIn(order), reason)}
-        done={t`The reservation has ended.`}
-      />
-    </Section>
-  );
-}
-
-function HoldList({ showId, bearer }: { showId: string; bearer?: string }): ReactNode {
+export function HoldList({ showId, bearer }: { showId: string; bearer?: string }): ReactNode {
   const list = useInfiniteQuery({
     queryKey: [...keys.shows, showId, 'holds', bearer !== undefined],
     queryFn: ({ pageParam, signal }) => send<Hold[]>('GET', pageParam, { bearer, own: !bearer, fresh: true, signal }),

@@ -62,9 +62,13 @@ export function SellerStatements({ token }: { token: string }): ReactNode {
         <CommandForm label={t`Show statements`} look="plain" fields={[{ name: 'seller', label: t`Seller’s user ID`, autoComplete: 'off' }]} run={({ seller = '' }) => Promise.resolve(setSellerId(idIn(seller)))} />
       </div>
       {sellerId && <p>{t`Payee\u00a0${{ id: sellerId }}`}</p>}
-      {sellerId && <Tables path={`/api/admin/accounts/${sellerId}/statements`} bearer={token} />}
+      {sellerId && <StatementsOf sellerId={sellerId} token={token} />}
     </Section>
   );
+}
+
+export function StatementsOf({ sellerId, token }: { sellerId: string; token: string }): ReactNode {
+  return <Tables path={`/api/admin/accounts/${sellerId}/statements`} bearer={token} />;
 }
 
 function Tables({ path, bearer, zone = 'UTC' }: { path: string; bearer?: string; zone?: string }): ReactNode {

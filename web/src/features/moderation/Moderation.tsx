@@ -1,14 +1,15 @@
 // The operator's look-ups, blocks and takedowns, with the audit log.
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
+import { Disclosure } from '@/components/Disclosure';
 import { Section } from '@/components/Page';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { formatDateTime } from '@/lib/format';
-import { idIn } from '@/lib/idIn';
 import { occasionText } from '@/lib/occasion';
-import { instantAtVenue } from '@/lib/venueTime';
+import { Link, operatorsOrderPage } from '@/lib/router';
 import css from './moderation.module.css';
+import { ListingRow, Offers, reason_field, ShowRow, type Tools, useRuling } from './Offers';
 import { Row } from './Row';
 import { useAdmin } from './useAdmin';
 
@@ -46,7 +47,6 @@ const standings = { closed: 'Closed', blocked: 'Blocked', active: 'Active' };
 type Schemas = components['schemas'];
 type Values = Record<string, string>;
 
-const reason_field = { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' };
 const blocking = {
   question: 'Block this account?',
   consequence: 'Its shows are stopped and its listings suspended. Its resales, reservations, waiting-list places and staff links end, and unblocking does not bring those back.',
@@ -62,7 +62,8 @@ const unprotecting = {
 const when = (at: string): string => formatDateTime(new Date(at));
 
 /** `children` are further tools, which stand before the audit log. */
-export function Moderation({ token, children }: { token: string; children?: ReactNode }): ReactNode {
+export function Moderation({ tools, children }: { tools: Tools; children?: ReactNode }): ReactNode {
+  const { token } = tools;
   const audit = useAdmin<Schemas['AuditEntry'][]>('audit?limit=20', token);
   const [found, setFound] = useState<Schemas['AccountData']>();
   const account = found?.account;
@@ -86,58 +87,19 @@ export function Moderation({ token, children }: { token: string; children?: Reac
     await act('DELETE', `admin/accounts/${account.id}/second-factor`, values);
     setFound({ ...found, account: { ...account, secondFactor: undefined } });
   }
-  async function takeDown({ ticket = '', reason = '' }: Values): Promise<void> {
-    await act('DELETE', `admin/tickets/${idIn(ticket)}`, { reason });
-  }
-  async function cancelShow({ show = '', reason = '' }: Values): Promise<void> {
-    await act('POST', `shows/${idIn(show)}/cancel`, { reason });
-  }
-  async function takeShowDown({ show = '', reason = '' }: Values): Promise<void> {
-    await act('DELETE', `admin/shows/${idIn(show)}`, { reason });
-  }
 
   return (
     <div className={css.tools}>
       <Section title="Accounts and orders">
         <CommandForm label="Look up" look="plain" fields={[{ name: 'query', label: 'Address, or ID of a user or an order' }, reason_field]} run={lookUp} />
-        {found && <Found data={found} />}
+        {found && <Found data={found} tools={tools} />}
         {account?.blocked && <p className="soft">Its shows are stopped and its listings suspended. Its resales, reservations, waiting-list places and staff links have ended. Sold tickets stay valid. Unblocking puts the listings back on sale; the seller resumes the shows.</p>}
         {account && !account.closed && (
           <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} confirm={account.blocked ? undefined : blocking} run={toggleBlock} />
         )}
         {account?.secondFactor && <CommandForm label="Remove second factor" look="danger" fields={[reason_field]} confirm={unprotecting} run={removeSecondFactor} />}
       </Section>
-      <Section title="Take a listing down">
-        <CommandForm
-          label="Take down"
-          look="danger"
-          fields={[{ name: 'ticket', label: 'Ticket ID or link' }, reason_field]}
-          run={takeDown}
-          confirm={{ question: 'Take this listing down for good?', consequence: 'Nobody can buy it, and its title is hidden. This cannot be undone.', yes: 'Yes, take it down', no: 'Keep the listing' }}
-          done="The listing is taken down, and its title is hidden."
-        />
-      </Section>
-      <Section title="Cancel a show">
-        <CommandForm
-          label="Cancel and refund"
-          look="danger"
-          fields={[{ name: 'show', label: 'Show ID or link' }, reason_field]}
-          run={cancelShow}
-          confirm={{ question: 'Cancel this show for good?', consequence: 'Every ticket becomes void, and every buyer is refunded. This cannot be undone.', yes: 'Yes, cancel it', no: 'Keep the show' }}
-          done="The show is cancelled, and its buyers are being refunded."
-        />
-      </Section>
-      <Section title="Take a show down">
-        <p className="soft">This cancels the show, refunds its buyers and hides its text. It cannot be undone.</p>
-        <CommandForm
-          label="Take the show down"
-          look="danger"
-          fields={[{ name: 'show', label: 'Show ID or link' }, reason_field]}
-          run={takeShowDown}
-          confirm={{ question: 'Take this show down for good?', consequence: 'Every ticket becomes void, and every buyer is refunded. This cannot be undone.', yes: 'Yes, take it down', no: 'Keep the show' }}
-          done="The show is taken down, and its text is hidden."
-        />
-      </Section>
+      <Offers tools={tools} />
       {children}
       <Section title="Audit log">
         {audit.data?.length === 0 && <p className="soft">No actions so far.</p>}
@@ -151,16 +113,25 @@ export function Moderation({ token, children }: { token: string; children?: Reac
   );
 }
 
-function Found({ data: { account, orders, listings, shows, truncated } }: { data: Schemas['AccountData'] }): ReactNode {
+function Found({ data: { account, orders, listings, shows, truncated }, tools }: { data: Schemas['AccountData']; tools: Tools }): ReactNode {
   const standing = standings[account?.closed ? 'closed' : account?.blocked ? 'blocked' : 'active'];
+  const ruling = useRuling(tools.token);
+  const ending = { question: 'End this reservation?', consequence: 'The unpaid order is cancelled, its places are released, and the buyer is told.', yes: 'Yes, end it', no: 'Keep the reservation' };
+  const end = (id: string) => ruling({ label: 'End the reservation', method: 'DELETE', path: `orders/${id}/hold`, confirm: ending, done: 'The reservation has ended.' });
   return (
     <ul className={css.rows}>
-      {account && <Row text={account.email ?? account.id} details={[standing, account.id, when(account.createdAt)]} />}
-      {orders.map(({ id, ticket, show, status }) => <Row key={id} text={ticket.title} details={['Order', occasionText(show), id, status]} />)}
-      {listings.map(({ id, title }) => <Row key={id} text={title} details={['Listing', id]} />)}
-      {shows.map(({ id, title, startsAtUtc, timeZone = 'UTC', venue, status }) => (
-        <Row key={id} text={title} details={['Show', instantAtVenue(startsAtUtc, timeZone), venue, id, status]} />
+      {account && (
+        <Row text={account.email ?? account.id} details={[standing, account.id, when(account.createdAt)]}>
+          <Disclosure items={[{ label: 'Statements', form: () => tools.statements(account.id) }]} />
+        </Row>
+      )}
+      {orders.map(({ id, ticket, show, status }) => (
+        <Row key={id} text={ticket.title} details={['Order', occasionText(show), id, status]}>
+          {status === 'created' || status === 'awaiting:payment' ? <Disclosure about={id} items={[end(id)]} /> : <Link to={operatorsOrderPage(id)}>Open the order</Link>}
+        </Row>
       ))}
+      {listings.map(({ id, title }) => <ListingRow key={id} id={id} title={title} token={tools.token} />)}
+      {shows.map((show) => <ShowRow key={show.id} show={show} tools={tools} />)}
       {truncated && <li>Only the first rows of each list are shown.</li>}
     </ul>
   );

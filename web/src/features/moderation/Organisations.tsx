@@ -12,6 +12,7 @@ import { formatDateTime, isolated } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { useConfig } from '@/lib/session';
 import css from './moderation.module.css';
+import { reason_field, type Tools } from './Offers';
 import { Row } from './Row';
 import { useAdminList } from './useAdmin';
 
@@ -38,8 +39,8 @@ const rulings = {
   unblock: { label: 'Unblock…', submit: 'Unblock', done: 'The organisation is unblocked. Its members resume the shows.', confirm: undefined },
 };
 
-export function Organisations({ token }: { token: string }): ReactNode {
-  const list = useAdminList<Organisation>('organisations', token, 10);
+export function Organisations({ tools }: { tools: Tools }): ReactNode {
+  const list = useAdminList<Organisation>('organisations', tools.token, 10);
   const all = list.data?.pages.flatMap((page) => page.data);
   return (
     <Section title="Organisations">
@@ -47,7 +48,7 @@ export function Organisations({ token }: { token: string }): ReactNode {
       {all?.length === 0 && !list.hasNextPage && <p className="soft">No organisation has a name yet.</p>}
       <ul className={css.rows}>
         {/* A renamed organisation gets a new row, so an open form never approves a name that came later. */}
-        {all?.map((organisation) => <Entry key={`${organisation.id} ${organisation.name}`} organisation={organisation} token={token} />)}
+        {all?.map((organisation) => <Entry key={`${organisation.id} ${organisation.name}`} organisation={organisation} tools={tools} />)}
       </ul>
       {list.hasNextPage && (
         <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
@@ -58,7 +59,7 @@ export function Organisations({ token }: { token: string }): ReactNode {
   );
 }
 
-function Entry({ organisation: { id, name, approved, blocked, personal, members, createdAt }, token }: { organisation: Organisation; token: string }): ReactNode {
+function Entry({ organisation: { id, name, approved, blocked, personal, members, createdAt }, tools: { token, statements } }: { organisation: Organisation; tools: Tools }): ReactNode {
   const client = useQueryClient();
   const { sellersNeedApproval } = useConfig();
   const offer = (ruling: keyof typeof rulings): Disclosed => {
@@ -73,14 +74,14 @@ function Entry({ organisation: { id, name, approved, blocked, personal, members,
         void client.invalidateQueries({ queryKey: ['admin'] });
       }
     };
-    const fields = [...(ruling === 'owner' ? [{ name: 'email', label: 'Address of the new owner’s account', type: 'email', autoComplete: 'off' }] : []), { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' }];
+    const fields = [...(ruling === 'owner' ? [{ name: 'email', label: 'Address of the new owner’s account', type: 'email', autoComplete: 'off' }] : []), reason_field];
     return { label, form: (close) => <CommandForm label={submit} look={confirm ? 'danger' : 'primary'} fields={fields} confirm={confirm} run={(values) => run(values, close)} /> };
   };
   const standing = [blocked ? 'Blocked' : undefined, approved ? 'Approved' : sellersNeedApproval ? 'Waits for approval' : 'Not approved'];
   const owners = members.filter(({ role }) => role === 'owner').map(({ userId }) => `Owner\u00a0${userId}`);
   return (
     <Row text={name} details={[...standing, members.length === 1 ? '1 member' : `${members.length} members`, formatDateTime(new Date(createdAt)), personal ? 'A user’s own' : id, ...owners]}>
-      <Disclosure about={isolated(name)} items={[!approved && offer('approve'), offer(blocked ? 'unblock' : 'block'), offer('owner')]} />
+      <Disclosure about={isolated(name)} items={[!approved && offer('approve'), offer(blocked ? 'unblock' : 'block'), offer('owner'), { label: 'Statements', form: () => statements(id) }]} />
     </Row>
   );
 }

@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import { Page, PageHead } from '@/components/Page';
 import { SecondFactor } from '@/features/accounts/SecondFactor';
-import { OperatorHolds } from '@/features/holds/Holds';
+import { HoldList } from '@/features/holds/Holds';
 import { LedgerNotices, OperatorLedger } from '@/features/ledger/OperatorLedger';
+import { StatementsOf } from '@/features/ledger/Statements';
 import { Moderation } from '@/features/moderation/Moderation';
+import type { Tools } from '@/features/moderation/Offers';
 import { Operators } from '@/features/moderation/Operators';
 import { Organisations } from '@/features/moderation/Organisations';
 import { Outbox } from '@/features/moderation/Outbox';
@@ -19,14 +21,19 @@ import { useConfig } from '@/lib/session';
 import { type OperatorTab, tabIn } from '../../operatorTabs';
 import { OperatorOrders } from './OperatorOrders';
 
+const toolsFor = (token: string): Tools => ({
+  token,
+  reservations: (showId) => <HoldList showId={showId} bearer={token} />,
+  statements: (sellerId) => <StatementsOf sellerId={sellerId} token={token} />,
+});
+
 const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
   orders: { lead: 'Every seller’s orders. Buyers’ names appear only in a search, which enters the audit log.', content: (token) => <OperatorOrders token={token} /> },
   support: {
     lead: 'Accounts, organisations, listings, shows and reservations, with the audit log.',
     content: (token) => (
-      <Moderation token={token}>
-        <Organisations token={token} />
-        <OperatorHolds token={token} />
+      <Moderation tools={toolsFor(token)}>
+        <Organisations tools={toolsFor(token)} />
       </Moderation>
     ),
   },
