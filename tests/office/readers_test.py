@@ -26,6 +26,16 @@ class Readers(OfficeShop):
                          r"The order number is \d{5}-\d{5}\..*The link also has your invoice")
         self.assertIn("SUMMARY:Gala", mail.calendar)
 
+    def test_a_mixed_order_lists_its_standing_places_and_a_pdf_is_named_by_its_seat(self):
+        show, seats = self.seated_show(categories=[{"name": "Floor", "price": 20},
+                                                   {"name": "Pit", "price": 5, "capacity": 9}])
+        self.ann.pay(self.ann.does("POST", "orders", showId=show, items=[
+            {"category": "Floor", "ticketIds": seats[2:3]}, {"category": "Pit", "quantity": 2}]))
+        self.assertIn("- Row A, Seat 3 - 2 × Pit The order",
+                      spaced(self.only_mail(self.ann, "Your tickets").text))
+        answer = self.ann.call("GET", f"tickets/{seats[2]}/ticket.pdf")
+        self.assertIn("''tickets-Gala-2037-06-14-A3.pdf;", answer.headers["Content-Disposition"])
+
     def test_an_american_reads_twelve_hours_and_a_briton_twenty_four(self):
         show = self.seller.publish()
         for person, language, when in [(self.ann, "en-US", "Sun, Jun 14, 2037, 7:30 PM"),

@@ -86,6 +86,16 @@ class ChangedPlans(Drawn):
         self.assertEqual([self.seller.scan(each) for each in standing], ["201"] * 3)
         self.assertEqual(self.available(self.show), 3)
 
+    def test_a_standing_area_follows_the_name_of_its_category(self):
+        area = stage(50) | {"kind": "standing", "text": {"text": "Floor"}}
+        self.on_sale(row("A", [1], category="Box"), areas=[area], categories=[*floor(), SEATED[1]])
+        before = self.seller.does("GET", self.path)
+        self.seller.does("GET", f"{self.path}/plan")
+        after = self.seller.does("PUT", self.path, categories=[
+            floor()[0] | {"name": "Pit", "formerName": "Floor"}, SEATED[1]])
+        self.assertNotEqual(after["planTag"], before["planTag"])
+        self.assertEqual(self.seller.does("GET", f"{self.path}/plan")["areas"][0]["text"], "Pit")
+
     def test_a_new_row_goes_to_the_waiting_list_and_the_front_is_sold_first(self):
         back = row("B", [1, 2], 12)
         self.on_sale(back, areas=[stage(-50)])

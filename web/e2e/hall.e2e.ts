@@ -105,7 +105,7 @@ test(
       .toBeLessThan(3);
     if (process.env.SHOTS)
       await guest.page.screenshot({ path: 'screenshots/hall-embedded.png', fullPage: true });
-    await frame.getByRole('link', { name: 'Continue in the shop' }).click();
+    await frame.getByRole('link', { name: 'Continue in the shop' }).last().click();
     await press(guest.page, 'Join as a guest');
     await press(guest.page, 'Continue as a guest');
     await fill(guest.page, { 'Your name': 'Rosa Lindqvist', 'E-mail': guest.email });
@@ -197,4 +197,55 @@ test('the pointer and the keyboard move parts and select seats, and both can be 
   await sees(page, '48 seats');
   await press(page, 'Undo');
   await sees(page, '50 seats');
+});
+
+test('a refused drawing puts no standing places on sale, and a renamed area adds none', async () => {
+  const [owner, api] = await house.signedIn('owner');
+  const { page } = owner;
+  const { id, dates } = await api.send<{ id: string; dates: { id: string }[] }>(
+    'POST',
+    '/api/productions',
+    { title: 'Fair', venue: 'Barn', timeZone: 'UTC', dates: ['2047-06-14T19:30'] },
+  );
+  const showId = dates[0]?.id;
+  const onSale = async () =>
+    (
+      await api.send<{ categories: { name: string; available: number }[] }>(
+        'GET',
+        `/api/shows/${showId}`,
+      )
+    ).categories.map(({ name, available }) => `${available} ${name}`);
+  await owner.goto(`/productions/${id}/manage?tab=hall`);
+  await add(page, 'Block of rows', { Rows: '1', 'Seats per row': '2' });
+  await add(page, 'Standing area');
+  await fill(page, { 'Price of Standard': '10', 'Price of Standing': '5' });
+  await press(page, 'Save for all dates');
+  await sees(page, 'The hall is saved.');
+  await api.send('POST', `/api/productions/${id}/publish`);
+  await api.send('POST', '/api/orders', {
+    showId,
+    items: [
+      { category: 'Standard', quantity: 2 },
+      { category: 'Standing', quantity: 1 },
+    ],
+  });
+
+  await page.reload();
+  await choosePart(page, 'Standing');
+  await enter(page, { Name: 'Gallery', Capacity: '90' });
+  await choosePart(page, 'Stalls');
+  await enter(page, { 'Seat numbers': '1' });
+  await press(page, 'Save for all dates');
+  await page.getByRole('alert').waitFor();
+  expect(await onSale()).toEqual(['0 Standard', '49 Standing']);
+  await press(page, 'Undo');
+  await press(page, 'Save for all dates');
+  await sees(page, 'The hall is saved.');
+  await expect.poll(onSale).toEqual(['0 Standard', '89 Gallery']);
+
+  await page.reload();
+  await choosePart(page, 'Gallery');
+  await press(page, 'Delete');
+  await press(page, 'Save for all dates');
+  await expect.poll(onSale).toEqual(['0 Standard', '0 Gallery']);
 });

@@ -54,7 +54,8 @@ Task<HolderDetails> holder_details(Invocation call, TicketId id, Ticket::State t
   for (const TicketSelection& selection : selections) {
     const auto page = co_await call.market.admission.tickets(selection, newest);
     for (const TicketRow& row : page.rows)
-      if (row.id != id && row.state.listing.show == ticket.listing.show && row.state.valid_code())
+      if (row.id != id && row.state.listing.show == ticket.listing.show && row.state.valid_code() &&
+          std::ranges::count(details.others, row.id, &TicketRow::id) == 0)
         details.others.push_back(row);
   }
   co_return details;

@@ -1,6 +1,7 @@
 #include "actors/market/mail/mail_facts.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -89,9 +90,17 @@ void add_extras_and_terms(const Order::State& order, OrderNow& now) {
 std::vector<std::string> seats_of(const Order::State& order, const Language& language) {
   std::vector<std::string> seats;
   if (!order.show) return seats;
-  for (const OrderedSeat& seat : order.show->tickets())
-    if (!seat.number.empty() && !order.find_return(seat.ticket) && !order.find_resale(seat.ticket))
+  std::map<std::string, std::size_t> standing;
+  for (const OrderedSeat& seat : order.show->tickets()) {
+    if (order.find_return(seat.ticket) || order.find_resale(seat.ticket)) continue;
+    if (seat.number.empty())
+      ++standing[seat.category];
+    else
       seats.push_back(seat_text({0, 0, seat.section, seat.row, seat.number}, language));
+  }
+  if (seats.empty()) return seats;
+  for (const auto& [category, count] : standing)
+    seats.push_back(std::to_string(count) + " × " + category);
   return seats;
 }
 

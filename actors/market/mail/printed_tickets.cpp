@@ -5,6 +5,7 @@
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
@@ -56,6 +57,8 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   if (show) {
     const Occasion& occasion = show->occasion;
     page.title = occasion.title;
+    page.day = local_date_text(occasion.starts_at, occasion.time_zone);
+    page.seat = ticket.seat.row + ticket.seat.number;
     seller = show->organizer;
     std::string when = language.time_at_venue(occasion.starts_at, occasion.time_zone);
     if (occasion.ends_at)

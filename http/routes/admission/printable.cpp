@@ -43,7 +43,10 @@ Reply download(Context& context, const Request& request, const Principal& caller
         409, code::nothing_to_print,
         phrase("There is no valid ticket to print: it is unpaid, refunded, transferred or resold"));
   const std::string name = "tickets-" + id.hex();
-  const std::string title = "tickets-" + file_title_of(tickets.front().title);
+  const PrintedTicket& first = tickets.front();
+  std::string title = "tickets-" + file_title_of(first.title);
+  if (!first.day.empty()) title += '-' + first.day;
+  if (tickets.size() == 1 && !first.seat.empty()) title += '-' + file_title_of(first.seat);
   co_return co_await pdf_download(context, caller, std::move(tickets), name, title);
 }
 

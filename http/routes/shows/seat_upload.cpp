@@ -242,9 +242,8 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
     co_return error_response(415, code::unsupported_media_type,
                              phrase("Send a drawn hall as application/json"));
   if (query.is_drawn && !all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
-  const Show::StoredPlan& plan = show.state->plan;
   if (const auto tag = request.query_param("replaces");
-      tag && *tag != (plan.seats() > 0 ? hex_hash(plan_identity(plan)) : ""))
+      tag && *tag != (show.state->plan.seats() > 0 ? hex_hash(plan_identity(*show.state)) : ""))
     co_return plan_has_changed();
   upload->is_columns_only = query.is_columns_only;
   upload->show = show.id;

@@ -86,7 +86,7 @@ Task<Plans::Value> plan_of(Plans& plans, Context& context, const PlanOwner& owne
                                const Plans::Value&, Callback<Plans::Value> done) {
     load_plan(owner, call, show, labels).start(std::move(done));
   };
-  std::string key = show.id.hex() + plan_identity(show.state->plan);
+  std::string key = show.id.hex() + plan_identity(*show.state);
   for (const auto& [name, label] : labels) key.append(1, '\n').append(name).append(label);
   return from_callback<Plans::Value>(
       std::bind_front(&Plans::get, &plans, std::move(key), context.steady_now(), read));

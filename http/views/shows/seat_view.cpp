@@ -103,9 +103,11 @@ std::string plan_json(const ShowId& id, const SeatPlan& plan) {
   });
 }
 
-std::string plan_identity(const Show::StoredPlan& plan) {
-  std::string identity = plan.digest;
-  for (const Show::SeatGroup& group : plan.groups) identity += '\n' + group.category;
+std::string plan_identity(const Show::State& show) {
+  std::string identity = show.plan.digest;
+  for (const Show::SeatGroup& group : show.plan.groups) identity += '\n' + group.category;
+  if (show.former_names)  // a standing area follows its category's name
+    for (const Show::Rename& rename : *show.former_names) identity += '\n' + rename.to;
   return identity;
 }
 

@@ -16,7 +16,7 @@ namespace usher::http {
 [[nodiscard]] std::string plan_json(const ShowId& id, const SeatPlan& plan);
 
 // It changes whenever the plan's JSON does.
-[[nodiscard]] std::string plan_identity(const Show::StoredPlan& plan);
+[[nodiscard]] std::string plan_identity(const Show::State& show);
 
 // The runs of seats that are not ordinary. Holds are the seller's business, and are left out.
 void write_seat_kinds(JsonWriter& json, const SeatMarks& marks);

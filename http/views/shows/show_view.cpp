@@ -186,7 +186,7 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
   write_checkout_rules(json, view);
   write_pricing(json, view);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
-  if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show.plan)));
+  if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show)));
 }
 
 void write_categories(JsonWriter& json, const ShowView& view) {

@@ -4,13 +4,14 @@ import { type ReactNode, useState } from 'react';
 import { serverNow } from '@/lib/clock';
 import { isolated } from '@/lib/format';
 import { keys } from '@/lib/keys';
-import { type Pages, rowsIn, type Schemas, useOwnPages } from '@/lib/office';
+import { rowsIn, type Schemas, useOwnPages } from '@/lib/office';
 import { useConfig } from '@/lib/session';
 import { wallClock } from '@/lib/venueTime';
 import { localDay, ownZone } from '@/lib/zones';
 import { Field } from './Field';
 import { NextPage } from './Loading';
 import { ErrorNotice } from './Notice';
+import css from './office.module.css';
 import { Select } from './Select';
 
 type Show = Schemas['Show'];
@@ -27,8 +28,6 @@ interface Props {
   onChange: (id: string) => void;
 }
 
-export const useOwnShows = (): Pages<Show> => useOwnPages<Show>(keys.shows, '/api/shows/mine');
-
 export const hasEnded = (show: ListedShow): boolean => Date.parse(show.endsAtUtc ?? show.startsAtUtc) <= serverNow();
 
 export const showName = ({ title, startsAt }: ListedShow): string => `${isolated(title)} · ${wallClock(startsAt)}`;
@@ -38,7 +37,7 @@ const byRelevance = (a: ListedShow, b: ListedShow): number => Number(hasEnded(a)
 
 /** A menu that cannot hold all shows has those from a day on, in the order of their starts. */
 export function ShowSelect(props: Props): ReactNode {
-  const list = useOwnShows();
+  const list = useOwnPages<Show>(keys.shows, '/api/shows/mine');
   const shows = rowsIn(list);
   if (list.hasNextPage || shows.length > menu_shows_max) return <FromDay {...props} />;
   return <Menu {...props} shows={shows} error={!list.data && list.failureReason} />;
@@ -50,12 +49,17 @@ function FromDay(props: Props): ReactNode {
   const day = typed ?? props.chosen?.startsAt.slice(0, 10) ?? today;
   const query = new URLSearchParams({ from: /^[1-9]/.test(day) ? day : today, timeZone: props.chosen?.timeZone ?? ownZone(), limit: String(Math.min(menu_shows_max, useConfig().pageLimitMax)) });
   const list = useOwnPages<Schemas['SellerDate']>(keys.shows, `/api/seller/dates?${query}`);
+  // The former choice ends, so that nobody sells for a day other than the one on the screen.
+  const turnTo = (next: string): void => {
+    setTyped(next);
+    if (props.value) props.onChange('');
+  };
   return (
-    <>
-      <Field type="date" max="9999-12-31" label={t`Shows from`} value={day} onChange={({ target }) => setTyped(target.value)} />
+    <div className={css.stack}>
+      <Field type="date" max="9999-12-31" label={t`List the shows from`} value={day} onChange={({ target }) => turnTo(target.value)} />
       <Menu {...props} shows={rowsIn(list).map(({ show, status }) => ({ ...show, status }))} error={!list.data && list.failureReason} />
       <NextPage list={list} label={t`List more shows`} />
-    </>
+    </div>
   );
 }
 

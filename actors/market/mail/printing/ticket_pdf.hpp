@@ -20,6 +20,8 @@ struct PrintedTicket {
   std::vector<Fact> facts;
   std::string note = {};
   std::shared_ptr<const Brand> brand = {};  // the same for all pages; may be null
+  std::string day = {};                     // of its show, for the name of a file
+  std::string seat = {};                    // likewise
 };
 
 // Takes milliseconds: call it on a worker. Returns an empty string on failure.

@@ -6,7 +6,7 @@ import { NextPage } from '@/components/Loading';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { Select } from '@/components/Select';
-import { hasEnded, type ListedShow, ShowSelect, useOwnShows } from '@/components/ShowSelect';
+import { hasEnded, type ListedShow, ShowSelect } from '@/components/ShowSelect';
 import { isolated } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { rowsIn, type Schemas, useOwnPages } from '@/lib/office';
@@ -28,7 +28,7 @@ function Errors({ error, fields }: { error: unknown; fields: string[] }): ReactN
 
 export function ReachFields({ reach, error, onChange }: Props): ReactNode {
   const { data: scope, failureReason } = useScope(pageOf(scopeOf(reach)));
-  const shows = rowsIn(useOwnShows()).filter(isCurrent);
+  const shows = rowsIn(useOwnPages<Schemas['Show']>(keys.shows, '/api/shows/mine?group=production')).filter(isCurrent);
   const known = (reach.kind === 'all' ? shows : scope ? [scope] : []).flatMap(({ categories = [], extras = [] }) => [...categories, ...extras.filter(({ donation }) => !donation)]);
   const names = [...new Set([...known.map(({ name }) => name), ...reach.categories])];
   const isHidden = (name: string): boolean => known.some((each) => each.name === name && each.hidden);

@@ -106,6 +106,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
   const isOverCode = withCode > mostWithCode;
   const reserving = amount === 0 ? t`Reserve ${plural(count, { one: '# free ticket', other: '# free tickets' })}` : t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}`;
   const label = count > 0 && !isOverCode ? reserving : null;
+  const handOver = <a className={`${controls.button} ${count > 0 ? controls.primary : controls.plain}`} href={linkWith(show.id, wanted)} target="_top">{t`Continue in the shop`}</a>;
   return (
     <div className={css.buying} data-seated={show.seats > 0}>
       <Panel>
@@ -126,6 +127,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
         )}
         {show.limitPerBuyer !== null && <p className={css.small}>{t`At most ${plural({ count: show.limitPerBuyer }, { one: '# ticket', other: '# tickets' })} per buyer.`}</p>}
         {mostWithCode < most && <p className={css.small}>{codeLimitText(mostWithCode)}</p>}
+        {isFramed && show.seats > 0 && <div className={css.aboveMap}>{handOver}</div>}
       </Panel>
       {hall && <OwnSeats {...shop} hall={hall} resales={resales} fullText={fullText} />}
       {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
@@ -148,7 +150,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
         {isWaiting && <p>{t`You can order when it is your turn. Nothing is reserved until then.`}</p>}
         {isFramed && count > 0 && (
           <>
-            <a className={`${controls.button} ${controls.primary}`} href={linkWith(show.id, wanted)} target="_top">{t`Continue in the shop`}</a>
+            {handOver}
             <p className={css.small}>{t`Nothing is reserved until you order there.`}</p>
           </>
         )}

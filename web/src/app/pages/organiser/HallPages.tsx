@@ -25,6 +25,7 @@ import { command } from '@/lib/api';
 import { useOwn } from '@/lib/office';
 import { Link, navigate } from '@/lib/router';
 import { useSeller } from '@/lib/seller';
+import { readStored, removeStored, writeStored } from '@/lib/storage';
 import { Permitted } from './Permitted';
 
 const nothing: never[] = [];
@@ -75,7 +76,14 @@ function Editor({ hall }: { hall?: SavedHall }): ReactNode {
   const client = useQueryClient();
   const { id: sellerId, organisation } = useSeller();
   const [id] = useState(() => hall?.id ?? newHallId());
-  const [name, setName] = useState(hall?.name ?? '');
+  const storage_name = `usher:hall-name:${hall?.id ?? sellerId}`;
+  const [name, setName] = useState(
+    () => readStored<string>('local', storage_name) ?? hall?.name ?? '',
+  );
+  const rename = (next: string): void => {
+    setName(next);
+    writeStored('local', storage_name, next);
+  };
   const stored = useMemo(
     () => ({ drawing: hall ? drawingIn(hall) : [], tag: hall?.tag ?? '' }),
     [hall],
@@ -92,6 +100,7 @@ function Editor({ hall }: { hall?: SavedHall }): ReactNode {
     },
     onSuccess: () => {
       editing.markSaved();
+      removeStored('local', storage_name);
       if (!hall) navigate('/halls');
     },
     onSettled: () => client.invalidateQueries({ queryKey: halls_key }),
@@ -125,7 +134,7 @@ function Editor({ hall }: { hall?: SavedHall }): ReactNode {
             label={t`Name of the hall`}
             value={name}
             errors={fieldErrors(save.error, 'name')}
-            onChange={({ target }) => setName(target.value)}
+            onChange={({ target }) => rename(target.value)}
           />
           <Saving label={t`Save the hall`} editing={editing} save={save} fields={['name']} />
         </Form>

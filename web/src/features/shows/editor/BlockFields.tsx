@@ -45,11 +45,16 @@ export function BlockFields(props: PieceProps): ReactNode {
       return rowsOf.relabelled(row, rowsOf.labelsFor(own, row.seats.length));
     }),
   });
+  // The rows keep the angle that they span.
+  const reshape: Apply<(row: DrawnRow) => DrawnRow> = (shape) => {
+    const stretch = rowsOf.lengthOf(shape(longest)) / rowsOf.lengthOf(longest) || 1;
+    return change({ rows: rows.map(shape), bend: piece.bend / stretch });
+  };
   const setAisles: Apply<string> = (text) => {
     const aisles = [...new Set(itemsIn(text).map(Number))];
     if (!aisles.every((before) => Number.isInteger(before) && before > 0 && before < count))
       return t`Enter how many seats of a row lie before each aisle, such as 4, 12.`;
-    return change({ rows: rows.map((row) => rowsOf.withAisles(row, aisles)) });
+    return reshape((row) => rowsOf.withAisles(row, aisles));
   };
   const degreesPerBend = (Math.max(1, rowsOf.lengthOf(longest)) * 180) / Math.PI;
   const rules = Object.entries(ruleNames());
@@ -72,7 +77,7 @@ export function BlockFields(props: PieceProps): ReactNode {
         apply={(n) =>
           n * rows.length > drawn_seats_max
             ? tooManySeats()
-            : change({ rows: rows.map((row) => rowsOf.resized(row, n)) })
+            : reshape((row) => rowsOf.resized(row, n))
         }
       />
       <NameEntry
@@ -90,7 +95,7 @@ export function BlockFields(props: PieceProps): ReactNode {
         label={t`Numbering`}
         value={numbering?.rule ?? ''}
         options={numbering ? rules : [['', t`Your own`], ...rules]}
-        onChange={(rule) => act(numbered({ rule: rule as rowsOf.Rule }))}
+        onChange={(rule) => rule && act(numbered({ rule: rule as rowsOf.Rule }))}
       />
       <NumberEntry
         label={t`Lowest number`}

@@ -46,7 +46,7 @@ interface Props {
   stateOf: (seat: Seat) => SeatState;
   onChoose: (piece: Piece | undefined) => void;
   onChange: (change: Partial<Piece>) => void; // of the chosen piece
-  onToggle: (seats: Seat[]) => void;
+  onToggle: (seats: Seat[]) => void; // none, if the floor was clicked
 }
 
 interface Drag {

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { Field } from '@/components/Field';
-import { formatCount } from '@/lib/format';
+import { formatCount, hasDecimalComma } from '@/lib/format';
 import { labelFault } from './checks';
 
 /** Returns why the value was refused. */
@@ -68,7 +68,10 @@ export function NumberEntry({
       ? t`Enter a number from ${least} to ${most}.`
       : t`Enter a whole number from ${least} to ${most}.`;
   };
-  const shown = String(Number(value.toFixed(hasFraction ? 1 : 0)));
+  const shown = String(Number(value.toFixed(hasFraction ? 1 : 0))).replace(
+    '.',
+    hasDecimalComma() ? ',' : '.',
+  );
   return (
     <Entry {...field} inputMode={range[0] < 0 ? 'text' : 'decimal'} value={shown} apply={check} />
   );

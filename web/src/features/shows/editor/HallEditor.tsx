@@ -49,6 +49,11 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
   );
   const chosen = drawing.find(({ id }) => id === chosenId);
   const seats = drawing.flatMap(seatsOf);
+  const countOf = (name: string): number =>
+    seats.filter(({ category }) => category === name).length;
+  const [usual] = categories
+    .map((name) => ({ name, count: countOf(name) }))
+    .sort((a, b) => b.count - a.count);
 
   const act = (next: Drawing): void => setRefusal({ of: drawing, text: edit(next) });
   const withPiece = (change: Partial<Piece>): Drawing =>
@@ -65,7 +70,7 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
     else if (chosen) act(drawing.filter((piece) => piece !== chosen));
   };
   const toggle = (some: Seat[]): void => {
-    const next = new Set(selected);
+    const next = new Set(some.length > 0 ? selected : []);
     const adds = some.some(({ index }) => !next.has(index));
     for (const { index } of some) next[adds ? 'add' : 'delete'](index);
     setSelected(next);
@@ -96,7 +101,7 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
           <Button
             key={kind}
             aria-label={t`Add: ${{ part: names[kind] }}`}
-            onClick={() => add(pieceFor(drawing, kind, categories[0] ?? t`Standard`))}
+            onClick={() => add(pieceFor(drawing, kind, usual?.name ?? t`Standard`))}
           >
             + {names[kind]}
           </Button>
@@ -115,8 +120,7 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
             {categories.map((name, i) => (
               <li key={name}>
                 <span className={shows.swatch} style={{ background: colourOf(i) }} />{' '}
-                <bdi>{name}</bdi>:{' '}
-                {formatCount(seats.filter(({ category }) => category === name).length)}
+                <bdi>{name}</bdi>: {formatCount(countOf(name))}
               </li>
             ))}
             {taken.size > 0 && <li>{t`Small grey seats are sold or reserved.`}</li>}

@@ -48,7 +48,7 @@ export function SeatFields({ seats, categories, change, act, onClear }: Props): 
               'category',
               categories.map((name) => [name, name]),
             )}
-            onChange={(category) => act({ category })}
+            onChange={(category) => category && act({ category })}
           />
           <NameEntry
             label={t`New category`}
@@ -61,7 +61,7 @@ export function SeatFields({ seats, categories, change, act, onClear }: Props): 
             <Select
               label={t`Kind of seat`}
               {...choice('kind', Object.entries(kindNames()))}
-              onChange={(kind) => act({ kind: kind as SeatKind })}
+              onChange={(kind) => kind && act({ kind: kind as SeatKind })}
             />
           </div>
           <div className={css.buttons}>

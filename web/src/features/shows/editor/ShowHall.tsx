@@ -25,7 +25,7 @@ import css from '../shows.module.css';
 import { drawn_seats_max, type Lock, tooManySeats } from './checks';
 import { HallEditor } from './HallEditor';
 import { drawingOf, fileOf } from './planFile';
-import { categoriesFor, categoryNamed, needsOf, priceField, withCapacities } from './prices';
+import { categorySteps, newNeeds, priceField, withCategories } from './prices';
 import { KeepHall, UseSavedHall } from './Reuse';
 import { requireSeats, Saving } from './Saving';
 import { useDrawing } from './useDrawing';
@@ -105,7 +105,7 @@ function Editor({ show, onUnsaved, bits, stored }: Props & { stored: Stored }): 
   const currency = useCurrency();
   const { categories } = show;
   const before = useMemo(
-    () => (stored.hall ? withCapacities(drawingOf(stored.hall, true), categories) : []),
+    () => (stored.hall ? withCategories(drawingOf(stored.hall, true), categories) : []),
     [stored, categories],
   );
   const locks = useMemo(() => locksOf(stored, bits), [stored, bits]);
@@ -120,20 +120,23 @@ function Editor({ show, onUnsaved, bits, stored }: Props & { stored: Stored }): 
     [categories],
   );
   const [prices, setPrices] = useState<ReadonlyMap<string, string>>(new Map());
-  const unpriced = needsOf(drawing)
-    .map(({ name }) => name)
-    .filter((name) => !categoryNamed(categories, name));
+  const unpriced = newNeeds(drawing, categories).map(({ name }) => name);
   const save = useMutation({
     mutationFn: async (overwrites: boolean) => {
       requireSeats(drawing);
-      const needed = categoriesFor(categories, { before, drawing }, prices, currency);
-      if (needed)
-        client.setQueryData(
-          keyOf(show),
-          await command('PUT', pathOf(show), { body: { categories: needed } }),
-        );
+      const { beforePlan, afterPlan } = categorySteps(
+        show,
+        { before: editing.opened, drawing },
+        prices,
+        currency,
+      );
+      const put = (list: object[]): Promise<Staged> =>
+        command('PUT', pathOf(show), { body: { categories: list } });
+      if (beforePlan) client.setQueryData(keyOf(show), await put(beforePlan));
       const path = `${pathOf(show)}/seats?drawn=true${overwrites ? '' : `&replaces=${editing.tag}`}`;
-      return (await send<Staged>('PUT', path, { body: fileOf(drawing) })).data;
+      const { data: changed } = await send<Staged>('PUT', path, { body: fileOf(drawing) });
+      editing.rebase(changed.planTag ?? ''); // so that the next step can be tried again
+      return afterPlan ? put(afterPlan) : changed;
     },
     onSuccess: (changed) => {
       editing.markSaved();

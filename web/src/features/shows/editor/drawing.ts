@@ -23,6 +23,7 @@ export interface Piece extends Omit<PlanArea, 'kind'> {
   kind: PlanArea['kind'] | 'block';
   bend: number; // 1 / the radius of a block's first row, or 0 if it is straight
   rows: DrawnRow[];
+  soldAs?: string; // the category that a standing area had when the plan was opened
 }
 
 export type Drawing = Piece[];

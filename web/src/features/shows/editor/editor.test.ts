@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { loadOrganiserMessages } from '@/lib/language';
 import type { SeatPlan, ShowCategory } from '../api';
 import { unpack } from '../map/hall';
@@ -6,7 +6,7 @@ import { drawn_seats_max, faultOf, type Lock, pieces_max } from './checks';
 import { type Drawing, hallOf, type Piece, seatsOf } from './drawing';
 import { duplicate, pieceFor } from './pieces';
 import { drawingOf } from './planFile';
-import { categoriesFor } from './prices';
+import { categorySteps, withCategories } from './prices';
 import * as rows from './rows';
 
 beforeEach(loadOrganiserMessages);
@@ -158,23 +158,72 @@ test('no two seats get one name, and a drawing has limits', () => {
   );
 });
 
-test('standing areas of one name are one category, and a new category needs a price', () => {
-  const pit = pieceFor([], 'standing', '');
-  const drawing = [block(), pit, duplicate([pit], pit)];
+test('a removed seat leaves a gap, and the aisle beside it stays', () => {
+  const row = rows.withAisles(firstRow(), [3]);
+  const rest = row.seats.filter(({ label }) => label !== '4');
+  expect(
+    rows.withLabels(
+      row,
+      rest.map(({ label }) => label),
+    ).seats,
+  ).toEqual(rest);
+});
+
+describe('standing areas and their categories', () => {
   const adult: ShowCategory = { name: 'Adult', price: 20, seats: 0 };
-  const needed = (categories: ShowCategory[], price: string, before: Drawing = []) =>
-    categoriesFor(categories, { before, drawing }, new Map([['Standing', price]]), {
+  const standing: ShowCategory = { name: 'Standing', price: 8, capacity: 50 };
+  const child: ShowCategory = { name: 'Child', price: 4, sharesWith: 'Standing' };
+  const pit = () => withCategories([pieceFor([], 'standing', '')], [standing])[0] as Piece;
+  const prices = new Map([
+    ['Standing', '8'],
+    ['Adult', '20'],
+  ]);
+  const steps = (
+    categories: ShowCategory[],
+    before: Drawing,
+    drawing: Drawing,
+    status: 'draft' | 'on_sale' = 'on_sale',
+  ) =>
+    categorySteps({ categories, status }, { before, drawing }, prices, {
       code: 'usd',
       decimals: 2,
     });
-  expect(needed([adult], '8')).toEqual([adult, { name: 'Standing', capacity: 100, price: '8.00' }]);
-  expect(() => needed([adult], '')).toThrow('Enter a price for Standing.');
-  expect(() => needed([{ ...adult, name: 'standing' }], '')).toThrow(/cannot be both/);
-  // A capacity that was changed among the prices stays until the areas change.
-  const changed = [adult, { name: 'Standing', price: 8, capacity: 70 }];
-  expect(needed(changed, '', drawing)).toBeUndefined();
-  expect(needed(changed, '', [pit])).toEqual([
-    adult,
-    { name: 'Standing', price: 8, capacity: 100 },
-  ]);
+
+  test('areas of one name are one category, which is added only after the plan', () => {
+    const seated = { name: 'Adult', price: '20.00' };
+    expect(steps([], [], [block(), pit(), pit()])).toEqual({
+      beforePlan: [seated],
+      afterPlan: [seated, { name: 'Standing', capacity: 100, price: '8.00' }],
+    });
+    expect(() => steps([], [], [{ ...pit(), text: 'Terrace' }])).toThrow(
+      'Enter a price for Terrace.',
+    );
+    expect(() => steps([{ ...adult, name: 'standing' }], [], [pit()])).toThrow(/cannot be both/);
+  });
+
+  test('a capacity that was changed among the prices stays until the areas change', () => {
+    const changed = [{ ...standing, capacity: 70 }];
+    expect(steps(changed, [pit(), pit()], [pit(), pit()])).toEqual({});
+    expect(steps(changed, [pit()], [pit(), pit()]).afterPlan).toEqual([
+      { ...standing, capacity: 100 },
+    ]);
+  });
+
+  test('a renamed area renames its category, and adds no places', () => {
+    expect(steps([standing, child], [pit()], [{ ...pit(), text: 'Gallery' }])).toEqual({
+      afterPlan: [
+        { ...standing, name: 'Gallery', formerName: 'Standing' },
+        { ...child, sharesWith: 'Gallery' },
+      ],
+    });
+  });
+
+  test('the places of a removed area are no longer sold, and others stay', () => {
+    expect(steps([adult, standing], [pit()], []).afterPlan).toEqual([
+      adult,
+      { ...standing, capacity: 0 },
+    ]);
+    expect(steps([adult, standing], [pit()], [], 'draft').afterPlan).toEqual([adult]);
+    expect(steps([adult, standing], [], [block()])).toEqual({});
+  });
 });

@@ -1,6 +1,7 @@
 // The halls that an organisation has saved.
+import { t } from '@lingui/core/macro';
 import type { UseQueryResult } from '@tanstack/react-query';
-import { send } from '@/lib/api';
+import { ApiError, send } from '@/lib/api';
 import { type Schemas, useOwn } from '@/lib/office';
 import { showKey } from '../api';
 import { unpack } from '../map/hall';
@@ -27,6 +28,8 @@ export async function saveHall(
   drawing: Drawing,
   organisation: string | undefined,
 ): Promise<SavedHall> {
+  if (name.trim() === '')
+    throw new ApiError(400, [{ field: 'name', message: t`Enter a name.` }], 0);
   const query = new URLSearchParams({ name, ...(tag === undefined ? {} : { replaces: tag }) });
   const body = fileOf(drawing);
   return (await send<SavedHall>('PUT', `/api/halls/${id}?${query}`, { body, organisation })).data;

@@ -4,7 +4,7 @@ import { pitch, type Point } from '../map/hall';
 import { type Drawing, type DrawnRow, hallOf, newId, newPiece, type Piece } from './drawing';
 import { copyOf, resized, unusedAfter, withRowCount } from './rows';
 
-const spacing = 2.5 * pitch;
+const spacing = 3.5 * pitch;
 
 export const pieceNames = (): Record<Piece['kind'], string> => ({
   block: t`Block of rows`,

@@ -57,7 +57,10 @@ export function drawingOf(hall: Hall, keepsPlaces: boolean): Drawing {
     }));
     return { ...piece, rows };
   });
-  return [...seated, ...areas.filter((area) => !seated.some(({ id }) => id === area.id))];
+  const pieces = [...seated, ...areas.filter((area) => !seated.some(({ id }) => id === area.id))];
+  // The server counts from the hall's corner, which moves with every change.
+  const origin = areas.find(({ kind }) => kind === 'stage') ?? { x: 0, y: 0 };
+  return pieces.map((piece) => ({ ...piece, x: piece.x - origin.x, y: piece.y - origin.y }));
 }
 
 const short = ({ x, y }: Point): Point => ({ x: Number(x.toFixed(2)), y: Number(y.toFixed(2)) });

@@ -4,7 +4,7 @@ import { ApiError } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import type { Currency } from '@/lib/format';
 import { readPrice } from '@/lib/price';
-import { isSameName, type ShowCategory } from '../api';
+import { isSameName, type ShowCategory, type Staged } from '../api';
 import { categoriesOf, type Drawing } from './drawing';
 
 export interface Need {
@@ -14,10 +14,10 @@ export interface Need {
 
 export const priceField = (category: string): string => `price of ${category}`;
 
-export const categoryNamed = (categories: ShowCategory[], name: string): ShowCategory | undefined =>
+const categoryNamed = (categories: ShowCategory[], name: string): ShowCategory | undefined =>
   categories.find((each) => isSameName(each.name, name));
 
-export function needsOf(drawing: Drawing): Need[] {
+function needsOf(drawing: Drawing): Need[] {
   const standing: Required<Need>[] = [];
   for (const { text, capacity = 1 } of drawing.filter(({ kind }) => kind === 'standing')) {
     const same = standing.find(({ name }) => isSameName(name, text));
@@ -28,26 +28,70 @@ export function needsOf(drawing: Drawing): Need[] {
 }
 
 /** A capacity can also be changed among the prices, so a lone standing area shows the show's. */
-export function withCapacities(drawing: Drawing, categories: ShowCategory[]): Drawing {
+export function withCategories(drawing: Drawing, categories: ShowCategory[]): Drawing {
   const standing = drawing.filter(({ kind }) => kind === 'standing');
   return drawing.map((piece) => {
-    const alike = standing.filter(({ text }) => isSameName(text, piece.text));
-    const capacity = categoryNamed(categories, piece.text)?.capacity;
-    return alike.length === 1 && alike[0] === piece && capacity ? { ...piece, capacity } : piece;
+    const category = piece.kind === 'standing' && categoryNamed(categories, piece.text);
+    if (!category) return piece;
+    const isAlone = standing.every(
+      (other) => other === piece || !isSameName(other.text, piece.text),
+    );
+    return {
+      ...piece,
+      soldAs: category.name,
+      capacity: (isAlone && category.capacity) || piece.capacity,
+    };
   });
 }
 
-/**
- * The show's categories with what `drawing` adds or changes since `before`, or undefined if they
- * stay as they are. Throws an error for the seller.
- */
-export function categoriesFor(
-  categories: ShowCategory[],
+/** The new name of each category whose standing areas have all been renamed, by its present name. */
+function renamesIn(drawing: Drawing, categories: ShowCategory[]): Map<string, string> {
+  const renames = new Map<string, string>();
+  const names = needsOf(drawing).map(({ name }) => name);
+  for (const { soldAs, text } of drawing) {
+    if (
+      soldAs === undefined ||
+      !categoryNamed(categories, soldAs) ||
+      categoryNamed(categories, text)
+    )
+      continue;
+    const isUsed = (name: string, among: Iterable<string>): boolean =>
+      [...among].some((each) => isSameName(each, name));
+    if (!renames.has(soldAs) && !isUsed(soldAs, names) && !isUsed(text, renames.values()))
+      renames.set(soldAs, text);
+  }
+  return renames;
+}
+
+/** Those that the show does not have yet. */
+export function newNeeds(drawing: Drawing, categories: ShowCategory[]): Need[] {
+  const renamed = [...renamesIn(drawing, categories).values()];
+  return needsOf(drawing).filter(
+    ({ name }) =>
+      !categoryNamed(categories, name) && !renamed.some((each) => isSameName(each, name)),
+  );
+}
+
+/** Each is the show's whole list of categories, or undefined if that step changes nothing. */
+export interface CategorySteps {
+  /** The plan needs its seated categories, which sell nothing without it. */
+  beforePlan: object[] | undefined;
+  /** Standing places change only once the plan has been accepted. */
+  afterPlan: object[] | undefined;
+}
+
+/** What `drawing` adds or changes since `before`. Throws an error for the seller. */
+export function categorySteps(
+  { categories, status }: Pick<Staged, 'categories' | 'status'>,
   { before, drawing }: { before: Drawing; drawing: Drawing },
   prices: ReadonlyMap<string, string>,
   currency: Currency,
-): object[] | undefined {
-  const [needs, former] = [needsOf(drawing), needsOf(before)];
+): CategorySteps {
+  const [needs, former, renames] = [
+    needsOf(drawing),
+    needsOf(before),
+    renamesIn(drawing, categories),
+  ];
   for (const { name, capacity } of needs) {
     const other =
       categoryNamed(categories, name) ?? needs.find((each) => isSameName(each.name, name));
@@ -56,9 +100,10 @@ export function categoriesFor(
         t`“${name}” cannot be both numbered seats and standing places. Give one of them another name.`,
       );
   }
-  const added = needs
-    .filter(({ name }) => !categoryNamed(categories, name))
-    .map((need) => ({ ...need, price: readPrice(prices.get(need.name) ?? '', currency) }));
+  const added = newNeeds(drawing, categories).map((need) => ({
+    ...need,
+    price: readPrice(prices.get(need.name) ?? '', currency),
+  }));
   const unpriced = added
     .filter(({ price }) => price === null)
     .map(({ name }) => ({
@@ -66,14 +111,29 @@ export function categoriesFor(
       message: t`Enter a price for ${{ category: name }}.`,
     }));
   if (unpriced.length > 0) throw new ApiError(400, unpriced, 0);
+
   const own = inOwnOrder(categories);
-  const kept = own.map((category) => {
-    const [capacity, was] = [needs, former].map(
-      (all) => all.find(({ name }) => isSameName(name, category.name))?.capacity,
-    );
-    return capacity === undefined || capacity === was ? category : { ...category, capacity };
+  const capacityIn = (all: Need[], wanted: string): number | undefined =>
+    all.find(({ name }) => isSameName(name, wanted))?.capacity;
+  const kept = own.flatMap((category): object[] => {
+    const [name, sharesWith] = [renames.get(category.name), renames.get(category.sharesWith ?? '')];
+    if (sharesWith) return [{ ...category, sharesWith }];
+    const [capacity, was] = [
+      capacityIn(needs, name ?? category.name),
+      capacityIn(former, category.name),
+    ];
+    if (name) return [{ ...category, name, formerName: category.name, capacity }];
+    if (capacity === was) return [category];
+    const canGo = status === 'draft' && own.every((other) => other.sharesWith !== category.name);
+    return capacity === undefined && canGo ? [] : [{ ...category, capacity: capacity ?? 0 }];
   });
-  return added.length > 0 || kept.some((each, i) => each !== own[i])
-    ? [...kept, ...added]
-    : undefined;
+  const [seated, standing] = [
+    added.filter(({ capacity }) => !capacity),
+    added.filter(({ capacity }) => capacity),
+  ];
+  const isChanged = standing.length > 0 || own.some((each, i) => each !== kept[i]);
+  return {
+    beforePlan: seated.length > 0 ? [...own, ...seated] : undefined,
+    afterPlan: isChanged ? [...kept, ...seated, ...standing] : undefined,
+  };
 }

@@ -97,7 +97,7 @@ export function withLabels(row: DrawnRow, labels: string[]): DrawnRow {
   for (const [i, label] of labels.entries()) {
     const [own, before] = [known.get(label), known.get(labels[i - 1] ?? '')];
     const previous = seats.at(-1);
-    const gap = own && before && own.i === before.i + 1 ? own.seat.x - before.seat.x : step;
+    const gap = own && before && own.i > before.i ? own.seat.x - before.seat.x : step;
     const seat = own?.seat ?? { ...copyOf(previous ?? model), kind: 'ordinary', label };
     seats.push({ ...seat, x: previous ? previous.x + gap : 0 });
   }

@@ -20,6 +20,7 @@ interface History {
 }
 
 export interface Editing extends Version {
+  opened: Drawing; // before the changes
   locks: Lock[];
   isChanged: boolean;
   /** Returns why the change was refused. */
@@ -27,6 +28,8 @@ export interface Editing extends Version {
   undo: (() => void) | undefined;
   redo: (() => void) | undefined;
   discard: () => void;
+  /** The changes now apply to the stored plan with this tag. */
+  rebase: (tag: string) => void;
   /** The server has the drawing now. */
   markSaved: () => void;
 }
@@ -45,11 +48,16 @@ export function useDrawing(name: string, stored: Version, locks: Lock[]): Editin
     const kept = readStored<Version>('local', storage_name);
     if (!kept) return historyOf(stored);
     const base = { drawing: stored.drawing, tag: kept.tag };
-    return { base, past: [stored.drawing], present: kept.drawing, future: [] };
+    return { base, past: [], present: kept.drawing, future: [] };
   });
   const { base, past, present, future } = history;
   const isChanged = present !== base.drawing;
-  if (!isChanged && base.tag !== stored.tag) setHistory(historyOf(stored));
+  const [saved, setSaved] = useState<string>(); // the tag that this page's last save got
+  const tag = saved ?? base.tag;
+  if (!isChanged && base.tag !== stored.tag) {
+    setHistory(historyOf(stored));
+    setSaved(undefined);
+  }
   useEffect(() => {
     if (isChanged) writeStored('local', storage_name, { drawing: present, tag: base.tag });
     else removeStored('local', storage_name);
@@ -65,7 +73,8 @@ export function useDrawing(name: string, stored: Version, locks: Lock[]): Editin
   const [earlier, later] = [past.at(-1), future[0]];
   return {
     drawing: present,
-    tag: base.tag,
+    tag,
+    opened: base.drawing,
     locks,
     isChanged,
     edit(next) {
@@ -84,6 +93,7 @@ export function useDrawing(name: string, stored: Version, locks: Lock[]): Editin
         })),
     redo: later && (() => advance(later, future.slice(1))),
     discard: () => advance(base.drawing, []),
+    rebase: setSaved,
     markSaved() {
       removeStored('local', storage_name);
       setHistory(historyOf({ drawing: present, tag: base.tag }));

@@ -24,7 +24,7 @@ export function AddDates({ production, onUnsaved }: { production: OwnProduction;
   });
   return (
     <Form label={t`More dates`} error={add.error} onSubmit={() => add.mutate(dates)}>
-      <DateFields key={production.dates.length} dates={dates} onChange={setDates} error={add.error} sent={add.variables} />
+      <DateFields key={production.dates.length} dates={dates} timeZone={production.timeZone} onChange={setDates} error={add.error} sent={add.variables} />
       <ErrorNotice error={add.error} fields={dateFieldNames(add.variables)} />
       <div className={css.row}>
         <Button type="submit" look={dates.length > 0 ? 'primary' : 'plain'} busy={add.isPending}>

@@ -164,7 +164,7 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
         {field('organizer', { dir: 'auto' })}
       </div>
       <TextArea label={fieldLabels().description} hint={t`You can use Markdown: **bold**, *italic*, # heading, - list, [link](https://example.com).`} rows={5} value={valueOf('description')} errors={fieldErrors(error, 'description')} onChange={(event) => setEdits({ ...edits, description: event.target.value })} />
-      {!isShow && !show && <DateFields dates={edits.dates ?? []} onChange={(dates) => setEdits({ ...edits, dates })} error={error} sent={save.variables?.dates} />}
+      {!isShow && !show && <DateFields dates={edits.dates ?? []} timeZone={edits.timeZone ?? ''} onChange={(dates) => setEdits({ ...edits, dates })} error={error} sent={save.variables?.dates} />}
       <div className={css.fields}>
         {isShow && time('startsAt')}
         {isShow ? time('doorsAt') : minutes('doorsMinutesBefore')}
