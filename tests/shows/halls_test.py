@@ -117,6 +117,25 @@ class ChangedPlans(Drawn):
         order = self.ann.does("GET", f"orders/{ticket['orderId']}")
         self.assertEqual(order["tickets"][0]["seat"], "3")
 
+    def test_a_cancellation_returns_the_fee_that_was_kept_for_a_seat_that_is_gone(self):
+        self.on_sale(row("A", [1, 2]))
+        [ticket] = self.ann.pay(self.choose(self.ann, self.ids()["A2"]).json)
+        self.seller.does("POST", f"orders/{ticket['orderId']}/refunds", ticketIds=[ticket["id"]],
+                         amount=18)
+        eventually("the seat to go", lambda: self.draw(hall(row("A", [1]))).status == 200)
+        self.seller.does("POST", f"{self.path}/cancel")
+        eventually("the fee", lambda: self.ann.refunded(ticket) == 20)
+
+    def test_a_refunded_seat_is_sold_again_under_its_new_name(self):
+        self.on_sale(row("A", [1]))
+        self.seller.refund(self.ann.book(self.show)[0])
+        renamed = row("Z", [9])
+        renamed["seats"][0]["place"] = 0
+        eventually("the new name", lambda: self.draw(hall(renamed)).status == 200)
+        [ticket] = self.ben.book(self.show)
+        self.assertEqual([ticket["row"], ticket["seat"]], ["Z", "9"])
+        self.assertNotIn("A", self.visitor.does("GET", f"tickets/{ticket['id']}")["title"])
+
     def test_a_seat_is_either_sold_or_removed(self):
         for _ in range(8):
             self.on_sale(row("A", [1, 2]))

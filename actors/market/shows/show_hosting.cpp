@@ -83,10 +83,6 @@ std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
     numbers.push_back(static_cast<std::uint32_t>(*found));
   }
   for (SeatPlan::Seat& seat : plan->seats) seat.category = numbers[seat.category];
-  for (SeatPlan::Area& area : plan->areas)
-    if (area.kind == AreaKind::standing)
-      if (const auto category = show.category_once_named(area.text))
-        area.text = show.categories[*category].name;
   plan->categories.clear();
   for (const Show::Category& category : show.categories) plan->categories.push_back(category.name);
   for (auto last = show.categories.rbegin(); last != show.categories.rend() && last->extra; ++last)

@@ -201,7 +201,11 @@ void Inventory::observe_resales(std::uint64_t place, const Ticket::State* ticket
 
 void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
                         const UserId* resale_buyer) {
-  if (place >= place_count_ || !exists(place)) return;
+  if (place >= place_count_) return;
+  if (!exists(place)) {  // a cancellation or a takedown must still reach a removed seat's ticket
+    places_.edit(place).has_ticket = ticket != nullptr;
+    return;
+  }
   observe_resales(place, ticket, resale_buyer);
   Place& known = places_.edit(place);
   const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
