@@ -67,6 +67,26 @@ TEST_CASE("a refund is owed until it is sent") {
   CHECK(sale.tickets == 0);
 }
 
+TEST_CASE("a refund that waits for funds is read rarely, and no longer polled") {
+  Sale sale{Payouts::held};
+  sale.run(sale.request());
+  sale.refund_is(Refund::Status::pending);
+  const auto has = [&sale](ReminderName name) {
+    const auto wanted = Order::reminders(sale.order);
+    return std::ranges::any_of(wanted, [name](const auto& each) { return each.name == name; });
+  };
+  CHECK(has(ReminderName::poll));
+  RefundReport report{sale.last().reference, sale.last().id, Refund::Status::pending,
+                      sale.last().amount};
+  report.awaits_funds = true;
+  sale.run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
+  CHECK(has(ReminderName::await_funds));
+  CHECK_FALSE(has(ReminderName::poll));
+  CHECK_FALSE(has(ReminderName::refund));
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK_FALSE(has(ReminderName::await_funds));
+}
+
 TEST_CASE("a cancelled show owes what a chargeback has left") {
   Sale sale{Payouts::held, {10'000, 10'000, 10'000, 10'000}};
   sale.dispute_is(Dispute::Status::lost, 10'000);

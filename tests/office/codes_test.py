@@ -37,7 +37,7 @@ class Codes(CodeShop):
 
     def test_one_text_can_have_other_terms_for_each_show(self):
         shows = [self.seller.publish(price=10) for _ in range(3)]
-        codes = [self.code(code="EARLY", showId=show, percentOff=percent)
+        codes = [self.code(code="EARLY", showId=show, percentOff=percent, maxUses=5)
                  for show, percent in zip(shows, (10, 20))]
         self.assertEqual(self.seller.call("POST", "codes", code="early", showId=shows[1],
                                           percentOff=5).status, 409)

@@ -1,9 +1,10 @@
-"""A cluster pinned to version 12 serves what it served before, and the rest once it has risen."""
+"""A cluster pinned to a version serves what it served before, and the rest once it has risen."""
 import os
 import unittest
 from pathlib import Path
 
-from person import SHOW, outcome
+from drawing import hall, row
+from person import SHOW, floor, outcome, places
 from program import cluster_settings, eventually
 from shared_shop import SharedShop
 
@@ -115,6 +116,44 @@ class PinnedVersion(SharedShop):
                    lambda: not self.operator.does("GET", "admin/ledger")["hasUnopenedBooks"])
         self.assertIn(disputed["orderId"], self.only_mail(self.seller, "Payment disputed").text)
         self.assertIn(lost["orderId"], self.only_mail(self.seller, "Payment charged back").text)
+
+
+@unittest.skipUnless(Path(os.environ["USHER_BIN"]).with_name("libusher_raft.so").exists(),
+                     "built without Raft")
+class PinnedToLastRelease(SharedShop):
+    @classmethod
+    def setUpClass(cls):
+        cls.settings = cluster_settings(1)[0] | {"cluster.version_max": "13"}
+        super().setUpClass()
+
+    def test_halls_extras_and_reservations_wait_for_the_version_to_rise(self):
+        categories = [{"name": "Floor", "price": 20}]
+        show = self.seller.does("POST", "shows", **SHOW, categories=categories)["id"]
+        self.seller.does("PUT", f"shows/{show}/seats", **hall(row("A", [1, 2, 3])))
+        self.seller.does("POST", f"shows/{show}/publish")
+        self.seller.does("PUT", f"shows/{show}", startsAt="2037-06-15T19:30")
+        self.seller.does("POST", "box-office/sales", payment="cash", **places(show))
+        self.seller.does("POST", "codes", code="EARLY", percentOff=5)
+        sibling = {"code": "EARLY", "showId": show, "percentOff": 10}
+        self.assertEqual(self.seller.call("POST", "codes", **sibling).status, 409)
+        requests = [
+            ("PUT", f"shows/{show}/seats?drawn=true", hall(row("A", [1, 2, 3, 4]))),
+            ("PUT", f"halls/{'1' * 24}?name=Hall", hall(row("A", [1]))),
+            ("PUT", "seller/sites", {"origins": ["theatre.example"]}),
+            ("POST", "shows",
+             SHOW | {"categories": floor(), "extras": [{"name": "Drink", "price": 3}]}),
+            ("POST", "box-office/sales", places(show) | {"payment": "later", "name": "Kim"})]
+
+        def statuses():
+            return [self.seller.call(method, path, **body).status
+                    for method, path, body in requests]
+
+        self.assertEqual(statuses(), [503] * 5)
+        self.assertEqual(self.available(show), 2)
+        self.restart({"cluster.version_max": "0"})
+        eventually("the version to rise",
+                   lambda: self.seller.call("POST", "codes", **sibling).status == 201)
+        self.assertEqual(statuses(), [200, 200, 200, 201, 201])
 
 
 if __name__ == "__main__":

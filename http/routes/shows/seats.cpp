@@ -69,6 +69,10 @@ Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show, L
       name = show.state->plan.category_for(name);
       if (labels.contains(name)) name = labels.at(name);
     }
+    for (SeatPlan::Area& area : loaded->plan.areas)
+      if (area.kind == AreaKind::standing)
+        if (const auto category = show.state->category_once_named(area.text))
+          area.text = show.state->categories[*category].name;
     loaded->seats_by_place = loaded->plan.seats_by_place();
     loaded->json = plan_json(show.id, loaded->plan);
     loaded->etag = content_etag(loaded->json);

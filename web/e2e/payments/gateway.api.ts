@@ -496,6 +496,16 @@ describe('reconciliation', () => {
   });
 });
 
+test('a buyer who leaves a challenge keeps the ticket, and pays once with another card', async () => {
+  const shop = await openShop({ webhooks: 'manual' });
+  const [left, finished] = [await Purchase.challenged(shop), await Purchase.challenged(shop)];
+  finished.answer(true); // of which the shop has not heard yet
+  expect([(await left.pay()).status, (await finished.pay()).status]).toEqual([201, 400]);
+  const intents = [left, finished].map(({ id }) => shop.stripe.ledger.intentsOf(id).map(({ status }) => status));
+  expect(intents).toEqual([['canceled', 'succeeded'], ['succeeded']]);
+  for (const purchase of [left, finished]) expect([await purchase.status(), purchase.kept()]).toEqual(['complete', 2000]);
+});
+
 test('three nodes: parallel payments, events and refunds have one effect each, and a killed node loses nothing', async () => {
   const shop = await openShop({ nodes: 3, webhooks: 'manual' });
   const { ledger } = shop.stripe;
