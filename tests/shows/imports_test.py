@@ -128,13 +128,15 @@ class Imports(ShopTest):
         self.create()
         plan = pretix(A=[(1, 0, 0), (2, 10, 0)])
         del plan["zones"][0]["rows"][0]["seats"][1]["category"]
-        self.assertEqual([(each["name"], each["seats"]) for each in self.preview(plan)["categories"]],
+        categories = self.preview(plan)["categories"]
+        self.assertEqual([(each["name"], each["seats"]) for each in categories],
                          [("Stalls", 1), ("No category", 1)])
 
     def test_a_section_named_after_a_side_is_drawn_on_that_side(self):
         self.create()
         names = ["Right side", "Stalls", "Left side"]
-        plan = self.preview("section,row,seat\n" + "".join(f"{name},A,1\n" for name in names))["plan"]
+        file = "section,row,seat\n" + "".join(f"{name},A,1\n" for name in names)
+        plan = self.preview(file)["plan"]
         rows = sorted(plan["rows"], key=lambda row: row["lines"][0]["x"])
         self.assertEqual([plan["sections"][row["section"]] for row in rows], names[::-1])
 

@@ -32,9 +32,9 @@ struct OrdersToBill {
   }
 };
 
-template <QueryId number, class Row, auto row_of>
+template <QueryId Number, class Row, auto RowOf>
 struct DocumentsAs {
-  static constexpr QueryId id = number;
+  static constexpr QueryId id = Number;
   using Item = Row;
   SellerPeriod period;
   PageRequest page;
@@ -43,7 +43,7 @@ struct DocumentsAs {
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     return read_period<Item>(runtime.journal, View::documents, period, page, scan,
                              [](const OrderId&, const Order::State& order, std::size_t index) {
-                               return row_of(order.documents.value().at(index));
+                               return RowOf(order.documents.value().at(index));
                              });
   }
 };

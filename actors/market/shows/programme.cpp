@@ -42,6 +42,7 @@ class Groups {
       ProgrammeRow& group = page_.rows[*known->second];
       group.has_other_dates = true;
       if (use_of(row, now_) < use_of(group.lead, now_)) group.lead = std::move(row);
+      return;
     }
     if (!is_new || position <= last_) return;
     if (page_.rows.size() == limit_) {

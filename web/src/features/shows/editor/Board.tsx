@@ -202,9 +202,9 @@ export function Board({ drawing, categories, tool, chosen, stateOf, ...on }: Pro
   return (
     <div className={css.stack}>
       <div className={css.board} data-tool={tool}>
-        {/* eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys */}
         <canvas
           ref={canvas}
+          // eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys
           role="application"
           tabIndex={0}
           aria-label={t`Drawing of the hall`}
