@@ -4,6 +4,7 @@ import sys
 import unittest
 from pathlib import Path
 
+from drawing import hall, row
 from person import SHOW, floor, places
 from png import png
 from program import eventually
@@ -178,7 +179,20 @@ class Roles(SharedShop):
         old, new = (seat["id"] for seat in owner.does("GET", f"shows/{show}/seats"))
         [seated] = self.ann.pay(self.ann.does("POST", "orders", ticketIds=[old]))
         messages, message = f"shows/{self.show}/messages", {"subject": "Hi", "text": "Hello"}
+        drawing, kept, spare = hall(row("A", [1])), f"halls/{'1' * 24}", f"halls/{'2' * 24}"
+        owner.does("PUT", f"{kept}?name=Kept", **drawing)
+
+        def deletion():
+            owner.does("PUT", f"{spare}?name=Spare", **drawing)
+            return "DELETE", spare, None
+
         return {
+            "listHalls": (EDIT, fixed("GET", "halls")),
+            "getHall": (EDIT, fixed("GET", kept)),
+            "saveHall": (EDIT, fixed("PUT", f"{kept}?name=Kept", drawing)),
+            "deleteHall": (EDIT, deletion),
+            "getSites": (EDIT, fixed("GET", "seller/sites")),
+            "setSites": (EDIT, fixed("PUT", "seller/sites", {"origins": ["a.example"]})),
             "listCodes": (EDIT, fixed("GET", "codes")),
             "createCode": (EDIT, fixed("POST", "codes", {"percentOff": 10})),
             "getCode": (EDIT, fixed("GET", code)),

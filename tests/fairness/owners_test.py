@@ -70,7 +70,8 @@ class SecondFactors(FairShop):
         door = team.add("door", self.member())
         self.ann.does("PUT", rule, required=True)
         for member in (self.ann, ben, door):
-            self.assertIn("now requires a second factor", self.mails(member, "Security")[-1].text)
+            notices = [mail.text for mail in self.mails(member, "Security")]  # sent in parallel
+            self.assertEqual(sum("now requires a second factor" in each for each in notices), 1)
         for method, path, body in (("GET", "codes", {}), ("GET", team.path, {}),
                                    ("PUT", rule, {"required": False}),
                                    ("POST", f"{team.path}/keys", {"label": "k", "role": "door"})):

@@ -208,11 +208,12 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await seller.goto('/door');
   await page.getByRole('button', { name: /Jun 14/ }).waitFor();
   await inspect(page, 'shows-phone-door-choice');
-  for (const choice of [/Jun 14/, 'Tickets without a show']) {
+  // The server writes the first refusal, and the page the second.
+  for (const [choice, when] of [[/Jun 14/, 'Sat 15 Jun 2047'], ['Tickets without a show', 'Sat, Jun 15, 2047']] as const) {
     await page.getByRole('button', { name: choice }).click();
     await page.getByLabel('Ticket code').fill(pass?.code ?? '');
     await press(page, 'Check');
-    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat 15 Jun 2047, 7:30 PM.*Hall/);
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(new RegExp(`^Refused\\s+The ticket is for another show: Two Nights.*${when}, 7:30 PM.*Hall`));
     await page.getByRole('link', { name: 'Choose another show' }).click();
   }
   await page.getByRole('button', { name: /Jun 15/ }).click();
