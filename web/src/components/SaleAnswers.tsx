@@ -21,9 +21,10 @@ interface Props {
   sale: Sale;
   showId: string;
   mayChange: boolean;
+  isForStaff?: boolean; // only their page shows the tickets' numbers
 }
 
-export function SaleAnswers({ sale, showId, mayChange }: Props): ReactNode {
+export function SaleAnswers({ sale, showId, mayChange, isForStaff }: Props): ReactNode {
   const { data: show } = useQuery({
     queryKey: keys.show(showId),
     queryFn: async ({ signal }) =>
@@ -43,10 +44,13 @@ export function SaleAnswers({ sale, showId, mayChange }: Props): ReactNode {
       <h2>{t`Names and answers`}</h2>
       <ul>
         {items.map(
-          ({ ticketId, status }) =>
+          ({ ticketId, status }, i) =>
             (status === 'valid' || status === 'unpaid') &&
             lineOf(ticketId) && (
-              <li key={ticketId} dir="auto">{`${ticketNumber(ticketId)} · ${lineOf(ticketId)}`}</li>
+              <li
+                key={ticketId}
+                dir="auto"
+              >{`${isForStaff ? ticketNumber(ticketId) : t`Ticket ${{ number: i + 1 }}`} · ${lineOf(ticketId)}`}</li>
             ),
         )}
         {lineOf(undefined) && <li dir="auto">{lineOf(undefined)}</li>}
