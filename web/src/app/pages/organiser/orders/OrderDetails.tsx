@@ -134,6 +134,7 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
           )}
           {sale.showId && (
             <SaleAnswers
+              isForStaff
               sale={sale}
               showId={sale.showId}
               mayChange={isAtCounter && !order.resale}
