@@ -10,6 +10,7 @@ import { ErrorNotice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { hasStatus, send } from '@/lib/api';
 import { isolated } from '@/lib/format';
+import { findId } from '@/lib/idIn';
 import type { Schemas, Ticket } from '@/lib/schema';
 import { instantAtVenue } from '@/lib/venueTime';
 import css from './moderation.module.css';
@@ -129,7 +130,7 @@ export function ListingRow({
 
 /** A complaint often has a link, so that finds its show or listing too. */
 async function find<T>(kind: 'shows' | 'tickets', text: string): Promise<T[]> {
-  const id = /\b[\da-f]{24}\b/i.exec(text)?.[0];
+  const id = findId(text);
   const query = new URLSearchParams({ q: text, limit: String(rows_max) });
   try {
     const { data } = await send<T | T[]>('GET', `/api/${kind}${id ? `/${id}` : `?${query}`}`, {

@@ -22,13 +22,13 @@ export interface PieceProps {
   onSelectSeats: (rows: DrawnRow[]) => void;
 }
 
-const ruleNames = (): Record<rowsOf.Rule, string> => ({
+const rule_names: Record<rowsOf.Rule, string> = {
   ascending: '1 2 3 4 5 6',
   descending: '6 5 4 3 2 1',
   odd: '1 3 5 7 9 11',
   inward: '1 3 5 6 4 2',
   outward: '5 3 1 2 4 6',
-});
+};
 
 const itemsIn = (text: string): string[] =>
   text.split(/[,;]/.test(text) ? / ?[,;] ?/ : ' ').filter(Boolean);
@@ -57,7 +57,7 @@ export function BlockFields(props: PieceProps): ReactNode {
     return reshape((row) => rowsOf.withAisles(row, aisles));
   };
   const degreesPerBend = (Math.max(1, rowsOf.lengthOf(longest)) * 180) / Math.PI;
-  const rules = Object.entries(ruleNames());
+  const rules = Object.entries(rule_names);
   return (
     <>
       <NumberEntry

@@ -20,12 +20,13 @@ import {
 } from '../api';
 import { isSet, useAvailability } from '../availability';
 import { type Hall, indexOf, unpack } from '../map/hall';
+import { priceField } from '../newPrices';
 import { type OnUnsaved, useUnsaved } from '../seller/useUnsaved';
 import css from '../shows.module.css';
 import { drawn_seats_max, type Lock, tooManySeats } from './checks';
 import { HallEditor } from './HallEditor';
 import { drawingOf, fileOf } from './planFile';
-import { categorySteps, newNeeds, priceField, withCategories } from './prices';
+import { categorySteps, newNeeds, withCategories } from './prices';
 import { KeepHall, UseSavedHall } from './Reuse';
 import { requireSeats, Saving } from './Saving';
 import { useDrawing } from './useDrawing';

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { ApiError, send } from '@/lib/api';
+import { newKey } from '@/lib/intent';
 import { type Schemas, useOwn } from '@/lib/office';
 import { showKey } from '../api';
 import { unpack } from '../map/hall';
@@ -17,10 +18,7 @@ export const useHalls = (): UseQueryResult<SavedHall[]> => useOwn(halls_key, '/a
 export const drawingIn = ({ plan, seatKinds }: SavedHall): Drawing =>
   plan ? drawingOf(unpack(plan, seatKinds), false) : [];
 
-export const newHallId = (): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) =>
-    byte.toString(16).padStart(2, '0'),
-  ).join('');
+export const newHallId = (): string => newKey().slice(0, 24);
 
 /** Without a `tag` it replaces whatever is stored. */
 export async function saveHall(

@@ -1,6 +1,6 @@
 // A drawing from a stored plan, and as the file that the server imports.
 import { turned } from '../map/areas';
-import type { Hall, Point, Row, Section } from '../map/hall';
+import { byLabel, type Hall, type Point, type Section } from '../map/hall';
 import {
   type Drawing,
   newId,
@@ -30,10 +30,6 @@ function frameOf({ rows }: Section): Partial<Piece> {
   const apex = turned({ x: 0, y: circle + radius }, degrees);
   return { x: centre.x + apex.x, y: centre.y + apex.y, rotation, bend: 1 / radius };
 }
-
-const { compare } = new Intl.Collator('en', { numeric: true });
-const byLabel = (a: Row, b: Row): number =>
-  a.label.length - b.label.length || compare(a.label, b.label);
 
 /** `keepsPlaces` is false for a plan other than the one that the drawing will replace. */
 export function drawingOf(hall: Hall, keepsPlaces: boolean): Drawing {

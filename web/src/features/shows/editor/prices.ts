@@ -1,18 +1,15 @@
 // The categories that a show needs for a drawing.
 import { t } from '@lingui/core/macro';
-import { ApiError } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import type { Currency } from '@/lib/format';
-import { readPrice } from '@/lib/price';
 import { isSameName, type ShowCategory, type Staged } from '../api';
+import { withPrices } from '../newPrices';
 import { categoriesOf, type Drawing } from './drawing';
 
 export interface Need {
   name: string;
   capacity?: number; // of all standing areas with this name
 }
-
-export const priceField = (category: string): string => `price of ${category}`;
 
 const categoryNamed = (categories: ShowCategory[], name: string): ShowCategory | undefined =>
   categories.find((each) => isSameName(each.name, name));
@@ -100,17 +97,7 @@ export function categorySteps(
         t`“${name}” cannot be both numbered seats and standing places. Give one of them another name.`,
       );
   }
-  const added = newNeeds(drawing, categories).map((need) => ({
-    ...need,
-    price: readPrice(prices.get(need.name) ?? '', currency),
-  }));
-  const unpriced = added
-    .filter(({ price }) => price === null)
-    .map(({ name }) => ({
-      field: priceField(name),
-      message: t`Enter a price for ${{ category: name }}.`,
-    }));
-  if (unpriced.length > 0) throw new ApiError(400, unpriced, 0);
+  const added = withPrices(newNeeds(drawing, categories), prices, currency);
 
   const own = inOwnOrder(categories);
   const capacityIn = (all: Need[], wanted: string): number | undefined =>

@@ -57,7 +57,11 @@ export function unpack({ firstTicketId, categories, areas = [], ...plan }: SeatP
   const hall: Hall = { firstTicketId, categories, kinds: [...new Set(runs.map(({ kind }) => kind))], sections, seats: [], places: [], areas, ...emptyBox() };
   // The pieces of a changed plan's rows come in the order of their IDs.
   let count = 0;
-  const pieces = plan.rows.map((piece) => ({ ...piece, first: count, end: (count += piece.lines.reduce((sum, line) => sum + line.seats.length, 0)) }));
+  const pieces = plan.rows.map((piece) => {
+    const first = count;
+    count += piece.lines.reduce((sum, line) => sum + line.seats.length, 0);
+    return { ...piece, first };
+  });
   hall.places = Array.from({ length: count });
   for (const piece of pieces.filter(({ absent }) => !absent).sort((a, b) => (a.position ?? 0) - (b.position ?? 0))) {
     const section = sections[piece.section];
@@ -87,6 +91,9 @@ export const indexOf = (hall: Hall, ticketId: string): number => Number(BigInt(`
 
 export const nameOf = (seat: Seat): string => seatText({ section: seat.row.section.name, row: seat.row.label, seat: seat.label });
 
+const { compare } = new Intl.Collator('en', { numeric: true });
+export const byLabel = (a: Row, b: Row): number => a.label.length - b.label.length || compare(a.label, b.label);
+
 const middleOf = ({ seats }: Row): Point => ({ x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length, y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length });
 
 /**
@@ -95,10 +102,9 @@ const middleOf = ({ seats }: Row): Point => ({ x: seats.reduce((sum, { x }) => s
  */
 export function stageSide({ sections, seats, areas }: Hall): 'top' | 'bottom' | undefined {
   if (areas.some(({ kind }) => kind === 'stage')) return undefined;
-  const { compare } = new Intl.Collator('en', { numeric: true });
   const facing = { top: 0, bottom: 0 };
   for (const section of sections) {
-    const rows = [...section.rows].sort((a, b) => a.label.length - b.label.length || compare(a.label, b.label));
+    const rows = [...section.rows].sort(byLabel);
     const [first, last] = [rows[0], rows.at(-1)].map((row) => row && middleOf(row));
     if (!first || !last || Math.abs(last.y - first.y) <= Math.abs(last.x - first.x)) continue;
     facing[last.y > first.y ? 'top' : 'bottom'] += rows.reduce((sum, row) => sum + row.seats.length, 0);

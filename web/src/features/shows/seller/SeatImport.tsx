@@ -6,14 +6,15 @@ import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors, outcomeProps } from '@/components/Notice';
-import { ApiError, command } from '@/lib/api';
+import { command } from '@/lib/api';
 import { inOwnOrder } from '@/lib/categories';
 import { money } from '@/lib/format';
-import { readPrice, signOf } from '@/lib/price';
+import { signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
 import { isProduction, isSameName, keyOf, pathOf, type SeatPreview, type Staged } from '../api';
 import { type SeatState, unpack } from '../map/hall';
 import { SeatMap } from '../map/SeatMap';
+import { priceField, withPrices } from '../newPrices';
 import css from '../shows.module.css';
 import { AisleChoices, ColumnChoices, UnsoldChoices } from './SeatChoices';
 import { confirmed, type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
@@ -21,7 +22,6 @@ import { upload } from './upload';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const allFree = (): SeatState => 'free';
-const priceField = (category: string): string => `price of ${category}`;
 
 export function SeatImport({ show, onUnsaved }: { show: Staged; onUnsaved?: OnUnsaved }) {
   const [share, setShare] = useState(0);
@@ -104,9 +104,8 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
   const known = found.categories.map(({ name, price }) => price ?? show.categories.find((each) => isSameName(each.name, name))?.price);
   const store = useMutation({
     mutationFn: async () => {
-      const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
-      const unpriced = added.filter(({ price }) => price === null).map(({ name }) => ({ field: priceField(name), message: t`Enter a price for ${{ category: name }}.` }));
-      if (unpriced.length > 0) throw new ApiError(400, unpriced, 0);
+      const unknown = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name } : []));
+      const added = withPrices(unknown, typed, currency);
       if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...inOwnOrder(show.categories), ...added] } });
       return upload<Staged>(seatsPath(pathOf(show), confirmed(source, found.columns)), source.file, setShare);
     },
