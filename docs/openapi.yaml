@@ -82,6 +82,9 @@ tags:
   - {name: shop, description: "The name, colour, logo and legal pages"}
   - {name: payments, description: Paying for a reservation}
   - {name: codes, description: "Discounts, hidden categories and presales"}
+  - {name: baskets, description: "One payment for several orders, exchanges and returns"}
+  - {name: seasons, description: The same seats on several dates at one price}
+  - {name: gift cards, description: Prepaid value for one seller's shows}
   - {name: box office, description: "Sales at the counter, moves and the cash report"}
   - {name: invoices, description: "Invoices, credit notes and the tax report"}
   - {name: audience, description: "The search for orders, and messages to holders"}
@@ -1224,6 +1227,7 @@ paths:
       tags: [orders]
       operationId: listOrders
       summary: The caller's orders in every status, in order of creation.
+      description: Baskets and gift cards are not listed.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Limit'}
@@ -1280,6 +1284,7 @@ paths:
                 answers: {$ref: '#/components/schemas/GivenAnswers'}
                 ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
                 payLater: {type: boolean, description: 'Reserve now and pay later, if the show allows it. It needs a confirmed account.'}
+                exchange: {$ref: '#/components/schemas/Exchange'}
                 invoice: {type: boolean, description: 'With `payLater`: issue the invoice at once, to the address in the next four fields.'}
                 name: {type: string}
                 address: {type: string}
@@ -1495,7 +1500,7 @@ paths:
         until the outcome is known; repeat with the same Idempotency-Key, or look at the order.
 
         If an earlier payment with another token waits for its challenge, its intent is cancelled
-        first, and the tickets stay reserved.
+        first, and the tickets stay reserved. An order with `needsBasket` gets 409 `basket_refused`.
 
         What the sandbox's tokens do:
         - `tok_visa`, `tok_visa_debit`, `tok_mastercard`, `tok_amex`, `tok_discover`, `tok_jcb`: paid.
@@ -1680,7 +1685,7 @@ paths:
 
         If the show has `returnHoursBefore`, the buyer may return paid tickets in the same way, and gets
         their price less `returnFee`. That is refused with 409 `not_returnable` after the deadline, for a
-        resale, and after an amount without tickets was refunded.
+        resale, for a night of a season, and after an amount without tickets was refunded.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
@@ -1828,7 +1833,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}}}
+            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}, exchange: {$ref: '#/components/schemas/Exchange'}}}
             example: {showId: 6650a1b2c3d4e5f601234567, items: [{category: Adult, quantity: 2}], name: A. Buyer, email: buyer@example.com}
       responses:
         '201':
@@ -4538,7 +4543,7 @@ paths:
       operationId: sellAtBoxOffice
       summary: Sell tickets for cash or at an outside terminal, or give them away.
       description: >-
-        The order is complete at once, unless `payment` is `later`. It may include hidden categories and held seats, from
+        The order is complete at once, unless `payment` is `later` or `basket`. It may include hidden categories and held seats, from
         publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -4838,6 +4843,499 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/baskets/quotes:
+    post:
+      tags: [baskets]
+      operationId: quoteBasket
+      summary: What a basket would charge.
+      description: |
+        It checks the same rules as POST /api/baskets, and changes nothing.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BasketForm'}
+      responses:
+        '200':
+          description: The amounts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BasketQuote'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/BasketRefused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/baskets:
+    post:
+      tags: [baskets]
+      operationId: payBasket
+      summary: Pay several orders, a season or an exchange at once, also with gift cards.
+      description: |
+        A basket is one attempt to pay, and is paid whole or not at all. After a refusal or a decline its
+        orders stay reserved, and the next request makes a new basket. That also ends an open challenge
+        of an earlier basket, if it has another payment method.
+
+        The orders must be of one seller, and belong to one account or to guests with one e-mail address.
+        A guest sends the first order's token as the bearer token, and each order's `token` in the body.
+        One night of a season stands for all its nights, and an exchange's new order for its old tickets.
+
+        A basket is an order without tickets. After 202, use POST /api/orders/{id}/payment/sync,
+        GET /api/orders/{id}/payment and DELETE /api/orders/{id} with its `orderId`.
+        After 503, repeat the request with the same Idempotency-Key.
+
+        An error names the part in `field`, such as `orders[2]`, `giftCards[0]` or `due`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BasketForm'}
+      responses:
+        '201':
+          description: Paid. All its orders are complete.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '202':
+          description: Not paid yet. Pass `payment.clientSecret` to Stripe.js for the 3-D Secure challenge.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '402': {$ref: '#/components/responses/Declined'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/BasketRefused'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/baskets/{id}/refunds:
+    post:
+      tags: [baskets]
+      operationId: refundBasket
+      summary: Refund all that a basket bought.
+      description: |
+        For the seller and the operator. It also works during a dispute, and the buyer is not paid twice.
+        Counter money is owed until staff record it with POST /api/orders/{id}/paybacks for the basket.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The basket.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/returns:
+    post:
+      tags: [baskets]
+      operationId: returnTickets
+      summary: Return tickets for a gift card, or return a whole season.
+      description: |
+        The buyer may do this within the show's `returnHoursBefore`, less its `returnFee`. The box office
+        may do it at any time. A buyer returns a season only whole, by naming any of its orders without
+        `ticketIds`. A refusal is 409 `not_returnable` or `basket_refused`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReturnForm'}
+      responses:
+        '201':
+          description: The tickets have ended.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Return'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seasons:
+    get:
+      tags: [seasons]
+      operationId: listSeasons
+      summary: The seller's seasons, oldest first.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: All of them.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Season'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seasons/{id}:
+    put:
+      tags: [seasons]
+      operationId: saveSeason
+      summary: Save a season under an ID that the client chooses.
+      description: |
+        A seller can save 50 seasons. Saving one changes no order.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SeasonForm'}
+      responses:
+        '200':
+          description: The season.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Season'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [seasons]
+      operationId: deleteSeason
+      summary: Delete a season. Its orders and tickets stay.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '204': {description: Deleted.}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seasons/{id}/renewals:
+    post:
+      tags: [seasons]
+      operationId: renewSeason
+      summary: Reserve their seats in this season for the holders of an earlier one.
+      description: |
+        Each holder gets one mail, whose link opens the first night's order. The holder or staff pay it
+        with POST /api/baskets. Send `next` as `after` until the answer has no `next`. A repeat reserves
+        nothing twice.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RenewalForm'}
+      responses:
+        '200':
+          description: One batch of holders.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Renewals'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/sellers/{id}/offers:
+    get:
+      tags: [seasons]
+      operationId: getOffers
+      summary: A seller's seasons that are on sale, and whether it sells gift cards.
+      security: [{}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The offers.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SellerOffers'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/sellers/{seller}/seasons/{id}:
+    get:
+      tags: [seasons]
+      operationId: getSeason
+      summary: A season with its nights and the places that are free on all of them.
+      description: |
+        Only the seller's staff see a season that is not on sale.
+      security: [{}, {session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {name: seller, in: path, required: true, description: The seller's ID., schema: {type: string}}
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The season.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeasonDetails'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/sellers/{seller}/seasons/{id}/orders:
+    post:
+      tags: [seasons]
+      operationId: orderSeason
+      summary: Reserve the same places on every night of a season.
+      description: |
+        It places one order for each night, or none. A refusal names the date. Pay `orderId` with
+        POST /api/baskets. Cancelling one of the orders cancels all of them.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {visitor: []}]
+      parameters:
+        - {name: seller, in: path, required: true, description: The seller's ID., schema: {type: string}}
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SeasonOrderForm'}
+      responses:
+        '201':
+          description: Reserved.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeasonOrder'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/gift-cards:
+    get:
+      tags: [gift cards]
+      operationId: getGiftCardSettings
+      summary: Whether the seller sells gift cards, and their outstanding total.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      responses:
+        '200':
+          description: The setting and the total.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GiftCardSettings'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [gift cards]
+      operationId: setGiftCardSettings
+      summary: Start or stop selling gift cards. Sold cards stay valid.
+      description: |
+        A shop with payouts gets 409 `basket_refused`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [onSale], properties: {onSale: {type: boolean}}}
+      responses:
+        '200':
+          description: The setting and the total.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GiftCardSettings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/gift-cards/sold:
+    get:
+      tags: [gift cards]
+      operationId: listSoldGiftCards
+      summary: The seller's gift cards.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/gift-cards:
+    get:
+      tags: [gift cards]
+      operationId: listGiftCards
+      summary: The gift cards that the caller has bought.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/sellers/{id}/gift-cards:
+    post:
+      tags: [gift cards]
+      operationId: orderGiftCard
+      summary: Order a gift card.
+      description: |
+        A gift card is an order without tickets. Pay it with POST /api/payments, unless staff sold it
+        with `payment`. Staff refund its free balance with POST /api/orders/{id}/refunds.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {visitor: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GiftCardForm'}
+      responses:
+        '201':
+          description: The order's ID, and a guest's token.
+          content:
+            application/json:
+              schema: {type: object, required: [orderId], properties: {orderId: {$ref: '#/components/schemas/Id'}, token: {type: string}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/gift-card.pdf:
+    get:
+      tags: [gift cards]
+      operationId: printGiftCard
+      summary: A paid gift card with its code.
+      description: |
+        For its buyer, and for the box office if that has sold it.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/pdf:
+              schema: {type: string, contentMediaType: application/pdf}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/gift-cards/balances:
+    post:
+      tags: [gift cards]
+      operationId: getGiftCardBalance
+      summary: What is left on a gift card.
+      description: |
+        A wrong code gets 400 `unknown_gift_card`, and too many wrong codes get 429.
+      security: [{}, {session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [code], properties: {code: {$ref: '#/components/schemas/GiftCardCode'}}}
+      responses:
+        '200':
+          description: The balance.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GiftCardBalance'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -7272,6 +7770,11 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: The lease has ended, field: 'leases[0]', code: lease_ended}]}
+    BasketRefused:
+      description: "`basket_refused`, `payment_disputed`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved."
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
     AwaitsReconciliation:
       description: A backup was restored, and no money moves until a reconciliation has finished.
       content:
@@ -7586,7 +8089,12 @@ components:
         - `second_factor_required`: Repeat the request with a code in `secondFactor`.
         - `invalid_second_factor`: The code is wrong or was already used.
         - `second_factor_missing`: The organisation requires a second factor of its members.
-        - `not_returnable`: The show's terms do not let the buyer return these tickets.
+        - `not_returnable`: The show's terms do not let the buyer return or exchange these tickets.
+        - `invalid_basket`: A field of the basket is missing or not valid.
+        - `basket_refused`: A rule of baskets, exchanges or gift cards forbids this; the message says which.
+        - `invalid_season`: A field of the season is not valid.
+        - `invalid_gift_card`: A field of the gift card is not valid.
+        - `unknown_gift_card`: The seller has no gift card with this code.
         - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
         - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
         - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
@@ -7757,7 +8265,8 @@ components:
             payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation,
             seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated,
             second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link,
-            health_failed, operator_added, operator_removed, reservation, payment_reminder and reservation_lapsed.
+            health_failed, operator_added, operator_removed, reservation, payment_reminder, reservation_lapsed,
+            basket_confirmation and gift_card.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -7900,6 +8409,9 @@ components:
         showCancelled: {type: boolean}
         extras: {type: array, items: {$ref: '#/components/schemas/OrderedExtra'}, description: 'One for each unit. Absent if there are none.'}
         paysLater: {type: boolean, description: Present if it was placed to be paid later.}
+        needsBasket: {type: boolean, description: Present if only POST /api/baskets can pay it.}
+        seasonId: {$ref: '#/components/schemas/Id'}
+        seasonName: {type: string, description: Present with `seasonId` for a night of a season.}
       example:
         userId: 65a1f0c2b3d4e5f60718293a
         status: created
@@ -7967,6 +8479,7 @@ components:
               voidReason: {type: string, description: Present if it was voided without a refund.}
               toReseller: {type: boolean, description: "Present if this order is a resale that was refunded or charged back. The ticket goes back to the reseller unless it was used."}
               resaleUndone: {type: boolean, description: "Present if the ticket was resold, and has come back because that resale was undone."}
+              exchanged: {type: boolean, description: Present if it was given in exchange or returned through a basket.}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
@@ -8034,6 +8547,41 @@ components:
         payLater: {$ref: '#/components/schemas/PayLater'}
         answers: {type: array, items: {$ref: '#/components/schemas/Answer'}}
         needsAddress: {type: boolean, description: 'Present if the invoice should name its buyer, who has given no address.'}
+        sellerId: {type: string, description: "Present for a show's order, a basket and a gift card."}
+        needsBasket: {type: boolean, description: Present if only POST /api/baskets can pay it.}
+        basketId: {allOf: [{$ref: '#/components/schemas/Id'}], description: The basket that has paid it or is paying it.}
+        season:
+          type: object
+          description: Present for a night of a season.
+          required: [id, name, total, orderIds]
+          properties:
+            id: {$ref: '#/components/schemas/Id'}
+            name: {type: string}
+            total: {type: number, description: Of all nights.}
+            orderIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        exchange:
+          type: object
+          description: Present if the order replaces these tickets.
+          required: [orderId, ticketIds]
+          properties:
+            orderId: {$ref: '#/components/schemas/Id'}
+            ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        contributions: {type: array, items: {$ref: '#/components/schemas/Contribution'}}
+        basket:
+          type: object
+          description: Present for a basket. It has no `items`, and its `total` is only what its own payment charges.
+          required: [excess, parts]
+          properties:
+            excess: {type: number, description: What exchanged tickets gave beyond the price.}
+            parts: {type: array, items: {$ref: '#/components/schemas/BasketPart'}}
+        giftCard:
+          type: object
+          description: Present for a gift card. It has no `items`.
+          required: [value, balance]
+          properties:
+            value: {type: number}
+            balance: {type: number}
+            code: {type: string, description: 'Once it is paid: for its buyer, or for staff if they sold it.'}
     CodeForm:
       type: object
       properties:
@@ -8086,7 +8634,7 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
         items: {type: array, description: As in an order., items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}
-        payment: {type: string, enum: [cash, terminal, complimentary, later], description: '`later` makes a reservation.'}
+        payment: {type: string, enum: [cash, terminal, complimentary, later, basket], description: '`later` makes a reservation. `basket` leaves the order for POST /api/baskets, and an exchange needs it.'}
         code: {type: string}
         name: {type: string, maxLength: 200}
         email: {type: string}
@@ -8098,6 +8646,7 @@ components:
         ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
         payBy: {type: string, description: 'With `later`: a local date or time. By default in two weeks, or at the start of the show.'}
         invoice: {type: boolean, description: 'With `later`: issue the invoice before the payment.'}
+        exchange: {$ref: '#/components/schemas/Exchange'}
     CashReportLine:
       type: object
       required: [day, memberId, memberEmail, payment, orders, tickets, refundedTickets, sales, refunds, net]
@@ -8122,6 +8671,244 @@ components:
         currency: {type: string}
         live: {type: array, items: {$ref: '#/components/schemas/CashReportLine'}}
         test: {type: array, items: {$ref: '#/components/schemas/CashReportLine'}}
+    Exchange:
+      type: object
+      description: >-
+        The tickets of a paid order that the new order replaces. The new order must be paid with
+        POST /api/baskets, also if it is free. It takes the old answers unless the request has its own.
+      required: [orderId, ticketIds]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
+        token: {type: string, description: "The old order's token, for a guest."}
+        waiveFee: {type: boolean, description: Only for the box office.}
+    GiftCardCode: {type: string, description: 'Case, blanks and dashes do not matter.', examples: [ABCD-EFGH-JKMN-PQRS]}
+    BasketForm:
+      type: object
+      required: [orders]
+      properties:
+        orders:
+          type: array
+          minItems: 1
+          maxItems: 30
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              token: {type: string, description: "The order's token, for a guest."}
+        giftCards:
+          type: array
+          maxItems: 5
+          description: They are used in this order.
+          items:
+            type: object
+            required: [code]
+            properties:
+              code: {$ref: '#/components/schemas/GiftCardCode'}
+              amount: {type: number, description: The most that is taken from the card.}
+        due: {type: number, description: 'What the buyer expects to be charged. If that differs, the answer is 409.'}
+        paymentMethod: {type: string, description: As in POST /api/payments. It is not needed if nothing is due.}
+        token: {type: string, description: A card token in place of `paymentMethod`.}
+        termsVersion: {$ref: '#/components/schemas/Id'}
+        payment: {type: string, enum: [cash, terminal, transfer], description: How the box office took the money.}
+    BasketQuote:
+      type: object
+      required: [currency, sellerId, total, credit, fee, due, excess, orders, giftCards]
+      properties:
+        currency: {type: string}
+        sellerId: {type: string}
+        total: {type: number, description: The sum of the orders.}
+        credit: {type: number, description: 'What exchanged tickets give, after `fee`.'}
+        fee: {type: number, description: What the seller keeps of exchanged tickets.}
+        due: {type: number, description: What is charged.}
+        excess: {type: number, description: What goes back to the buyer.}
+        orders:
+          type: array
+          items: {type: object, required: [orderId, amount], properties: {orderId: {$ref: '#/components/schemas/Id'}, amount: {type: number}}}
+        giftCards:
+          type: array
+          description: In the order of the request.
+          items:
+            type: object
+            required: [amount, balance]
+            properties:
+              amount: {type: number, description: What the card pays. It can be 0.}
+              balance: {type: number, description: Before this purchase.}
+    BasketPart:
+      type: object
+      required: [kind, orderId, amount, returned]
+      properties:
+        kind: {type: string, enum: [order, tickets, gift_card], description: 'An order that it pays, tickets given in exchange, or a gift card that pays.'}
+        orderId: {$ref: '#/components/schemas/Id'}
+        amount: {type: number}
+        returned: {type: number, description: How much of `amount` has gone back.}
+    Contribution:
+      type: object
+      description: What an exchange of the order's tickets, or a use of a gift card, gave to a basket.
+      required: [basketId, amount, returned, fee, ticketIds, pending]
+      properties:
+        basketId: {$ref: '#/components/schemas/Id'}
+        amount: {type: number}
+        returned: {type: number, description: How much of `amount` has come back.}
+        fee: {type: number}
+        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        pending: {type: boolean, description: True until the basket is paid.}
+    ReturnForm:
+      type: object
+      properties:
+        ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}, description: By default all remaining tickets.}
+        giftCard: {type: boolean, description: Issue a gift card instead of returning money.}
+        waiveFee: {type: boolean, description: Only for the box office.}
+    Return:
+      type: object
+      required: [basketId, amount]
+      properties:
+        basketId: {$ref: '#/components/schemas/Id'}
+        amount: {type: number, description: What the buyer gets.}
+        giftCardId: {$ref: '#/components/schemas/Id'}
+        token: {type: string, description: "The gift card's token, for a guest."}
+    SeasonPrice:
+      type: object
+      required: [category, price]
+      properties:
+        category: {type: string}
+        price: {type: number, description: 'For one place on all nights, with tax and fees.'}
+    SeasonForm:
+      type: object
+      required: [name, showIds, prices]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        onSale: {type: boolean, description: By default true. False leaves the season to the box office and to renewals.}
+        showIds: {type: array, minItems: 2, maxItems: 30, items: {$ref: '#/components/schemas/Id'}, description: 'Published shows with the same seating plan, or with none.'}
+        prices: {type: array, minItems: 1, items: {type: object, required: [category, price], properties: {category: {type: string}, price: {type: [number, string]}}}}
+    Season:
+      type: object
+      required: [id, sellerId, name, description, onSale, showIds, prices]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        sellerId: {type: string}
+        name: {type: string}
+        description: {type: string}
+        onSale: {type: boolean}
+        showIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        prices: {type: array, items: {$ref: '#/components/schemas/SeasonPrice'}}
+    SeasonNight:
+      type: object
+      required: [showId, title, startsAt, timeZone, venue, status]
+      properties:
+        showId: {$ref: '#/components/schemas/Id'}
+        title: {type: string}
+        startsAt: {type: string, description: Local time.}
+        timeZone: {type: string}
+        venue: {type: string}
+        status: {$ref: '#/components/schemas/ShowStatus'}
+    SeasonDetails:
+      type: object
+      required: [id, sellerId, name, description, onSale, showIds, prices, currency, nights, planShowId, freeSeats]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        sellerId: {type: string}
+        name: {type: string}
+        description: {type: string}
+        onSale: {type: boolean}
+        showIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        prices:
+          type: array
+          items:
+            type: object
+            required: [category, price, available, singlePrice]
+            properties:
+              category: {type: string}
+              price: {type: number}
+              available: {type: integer, description: How many places are free on all nights.}
+              singlePrice: {type: number, description: The sum of the nights' list prices.}
+        currency: {type: string}
+        nights: {type: array, items: {$ref: '#/components/schemas/SeasonNight'}, description: Earliest first.}
+        planShowId: {allOf: [{$ref: '#/components/schemas/Id'}], description: The show whose plan and ticket IDs stand for all nights.}
+        freeSeats: {type: string, description: 'A bitmap in base64, or empty without seats. Seat i is free on all nights if bit i % 8 of byte i / 8 is set.'}
+    SellerOffers:
+      type: object
+      required: [giftCards, seasons]
+      properties:
+        giftCards: {type: boolean}
+        seasons: {type: array, items: {$ref: '#/components/schemas/Season'}}
+    SeasonOrderForm:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            description: Has either `quantity`, or `ticketIds` of the season's `planShowId`.
+            required: [category]
+            properties:
+              category: {type: string}
+              quantity: {type: integer}
+              ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        name: {type: string, description: 'A guest must give this and `email`.'}
+        email: {type: string}
+        termsVersion: {$ref: '#/components/schemas/Id'}
+        answers: {$ref: '#/components/schemas/GivenAnswers'}
+        ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}}
+        payment: {type: string, enum: [basket], description: Makes it a sale of the box office.}
+    SeasonOrder:
+      type: object
+      required: [orderId, orderIds, total, expiresAt]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        orderIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: One for each night.}
+        total: {type: number}
+        expiresAt: {type: string, format: date-time}
+        token: {type: string, description: 'The token of `orderId`, for a guest.'}
+    RenewalForm:
+      type: object
+      required: [from, payBy]
+      properties:
+        from: {allOf: [{$ref: '#/components/schemas/Id'}], description: The earlier season.}
+        payBy: {type: string, description: A local date or time.}
+        after: {type: string, description: The `next` of the previous answer.}
+    Renewals:
+      type: object
+      required: [reserved, failed]
+      properties:
+        reserved: {type: integer, description: How many holders have a reservation.}
+        failed:
+          type: array
+          description: The earlier season's orders whose seats could not be reserved.
+          items:
+            type: object
+            required: [orderId, orderNumber, reason]
+            properties:
+              orderId: {$ref: '#/components/schemas/Id'}
+              orderNumber: {$ref: '#/components/schemas/OrderNumber'}
+              reason: {type: string}
+        next: {type: string, description: Present if there are more holders.}
+    GiftCardSettings:
+      type: object
+      required: [onSale, currency, outstanding]
+      properties:
+        onSale: {type: boolean}
+        currency: {type: string}
+        outstanding: {type: number, description: The sum of the balances of the seller's cards.}
+    GiftCardForm:
+      type: object
+      required: [amount]
+      properties:
+        amount: {type: [number, string], description: 'At most 10,000.'}
+        name: {type: string, description: 'A guest must give this and `email`.'}
+        email: {type: string}
+        payment: {type: string, enum: [cash, terminal], description: 'Makes it a sale of the box office, which is paid at once.'}
+    GiftCardBalance:
+      type: object
+      required: [balance, currency, sellerId]
+      properties:
+        balance: {type: number}
+        currency: {type: string}
+        sellerId: {type: string}
+        orderId: {allOf: [{$ref: '#/components/schemas/Id'}], description: Only for the seller's staff.}
     InvoiceDetailsForm:
       type: object
       description: The first request needs `name`, `address` and `timeZone`.
@@ -8461,6 +9248,7 @@ components:
         tax: {type: number}
         income: {type: number, description: The first three amounts less the tax.}
         openInvoices: {type: number, description: At the end of the month.}
+        giftCards: {type: number, description: The outstanding total of gift cards at the end of the month.}
         gatewayFees: {type: number, description: This field and the next two are only for a venue's own shop.}
         paidToBank: {type: number}
         atGateway: {type: number, description: At the end of the month.}
@@ -8493,6 +9281,8 @@ components:
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
         returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
         returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
+        exchangeHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may exchange unused tickets until so many hours before the start. Null forbids that.'}
+        exchangeFee: {type: [number, string, 'null'], description: 'What the seller keeps of each exchanged ticket. It needs `exchangeHoursBefore`.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
@@ -8585,6 +9375,8 @@ components:
         resaleCapPercent: {type: [integer, 'null']}
         returnHoursBefore: {type: integer, description: Present if buyers may return tickets.}
         returnFee: {type: number}
+        exchangeHoursBefore: {type: integer, description: Present if buyers may exchange tickets.}
+        exchangeFee: {type: number}
         offerMinutes: {type: integer}
         seats: {type: integer}
         capacity: {type: integer, description: 'Seats and general admission places.'}
@@ -8645,6 +9437,8 @@ components:
         resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
         returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
         returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
+        exchangeHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may exchange unused tickets until so many hours before the start. Null forbids that.'}
+        exchangeFee: {type: [number, string, 'null'], description: 'What the seller keeps of each exchanged ticket. It needs `exchangeHoursBefore`.'}
         taxRate: {type: [number, string, 'null'], description: 'In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices.'}
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
@@ -8707,6 +9501,8 @@ components:
         resaleCapPercent: {type: [integer, 'null']}
         returnHoursBefore: {type: integer, description: Present if buyers may return tickets.}
         returnFee: {type: number}
+        exchangeHoursBefore: {type: integer, description: Present if buyers may exchange tickets.}
+        exchangeFee: {type: number}
         offerMinutes: {type: integer}
         seats: {type: integer}
         capacity: {type: integer}
@@ -9026,6 +9822,8 @@ components:
         net: {type: number}
         paid: {type: number, description: "Transfers, less their reversals."}
         boxOffice: {type: number, description: 'What the box office took, less its refunds and what it still owes. The seller has this money, so it is not part of `net`.'}
+        giftCards: {type: number, description: The change in the outstanding total of gift cards.}
+        fromBoxOffice: {type: number, description: The value that exchanges and gift cards moved from counter sales to online sales.}
         closing: {$ref: '#/components/schemas/PayeeBalance', description: The balance at the end of the month.}
     Statements:
       type: object
@@ -9041,7 +9839,8 @@ components:
       description: The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
       enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
              receivable, takings, commission, cover, gateway_costs, counter_sales, counter_refunds, counter_owed,
-             counter_takings, sales_tax, tax_in_sales, open_invoices, unpaid_sales, bank, bank_payouts]
+             counter_takings, sales_tax, tax_in_sales, open_invoices, unpaid_sales, bank, bank_payouts,
+             basket_payments, basket_refunds, gift_cards]
     Posting:
       type: object
       required: [account, amount, amountMinor]

@@ -694,7 +694,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The caller's orders in every status, in order of creation. */
+        /**
+         * The caller's orders in every status, in order of creation.
+         * @description Baskets and gift cards are not listed.
+         */
         get: operations["listOrders"];
         put?: never;
         /**
@@ -826,7 +829,7 @@ export interface paths {
          *     until the outcome is known; repeat with the same Idempotency-Key, or look at the order.
          *
          *     If an earlier payment with another token waits for its challenge, its intent is cancelled
-         *     first, and the tickets stay reserved.
+         *     first, and the tickets stay reserved. An order with `needsBasket` gets 409 `basket_refused`.
          *
          *     What the sandbox's tokens do:
          *     - `tok_visa`, `tok_visa_debit`, `tok_mastercard`, `tok_amex`, `tok_discover`, `tok_jcb`: paid.
@@ -942,7 +945,7 @@ export interface paths {
          *
          *     If the show has `returnHoursBefore`, the buyer may return paid tickets in the same way, and gets
          *     their price less `returnFee`. That is refused with 409 `not_returnable` after the deadline, for a
-         *     resale, and after an amount without tickets was refunded.
+         *     resale, for a night of a season, and after an amount without tickets was refunded.
          */
         post: operations["createRefund"];
         delete?: never;
@@ -2764,7 +2767,7 @@ export interface paths {
         put?: never;
         /**
          * Sell tickets for cash or at an outside terminal, or give them away.
-         * @description The order is complete at once, unless `payment` is `later`. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+         * @description The order is complete at once, unless `payment` is `later` or `basket`. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
          */
         post: operations["sellAtBoxOffice"];
         delete?: never;
@@ -2943,6 +2946,335 @@ export interface paths {
          * @description Invoices keep what they say.
          */
         delete: operations["eraseOrderContact"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/baskets/quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * What a basket would charge.
+         * @description It checks the same rules as POST /api/baskets, and changes nothing.
+         */
+        post: operations["quoteBasket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/baskets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Pay several orders, a season or an exchange at once, also with gift cards.
+         * @description A basket is one attempt to pay, and is paid whole or not at all. After a refusal or a decline its
+         *     orders stay reserved, and the next request makes a new basket. That also ends an open challenge
+         *     of an earlier basket, if it has another payment method.
+         *
+         *     The orders must be of one seller, and belong to one account or to guests with one e-mail address.
+         *     A guest sends the first order's token as the bearer token, and each order's `token` in the body.
+         *     One night of a season stands for all its nights, and an exchange's new order for its old tickets.
+         *
+         *     A basket is an order without tickets. After 202, use POST /api/orders/{id}/payment/sync,
+         *     GET /api/orders/{id}/payment and DELETE /api/orders/{id} with its `orderId`.
+         *     After 503, repeat the request with the same Idempotency-Key.
+         *
+         *     An error names the part in `field`, such as `orders[2]`, `giftCards[0]` or `due`.
+         */
+        post: operations["payBasket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/baskets/{id}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Refund all that a basket bought.
+         * @description For the seller and the operator. It also works during a dispute, and the buyer is not paid twice.
+         *     Counter money is owed until staff record it with POST /api/orders/{id}/paybacks for the basket.
+         */
+        post: operations["refundBasket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/returns": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return tickets for a gift card, or return a whole season.
+         * @description The buyer may do this within the show's `returnHoursBefore`, less its `returnFee`. The box office
+         *     may do it at any time. A buyer returns a season only whole, by naming any of its orders without
+         *     `ticketIds`. A refusal is 409 `not_returnable` or `basket_refused`.
+         */
+        post: operations["returnTickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seasons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's seasons, oldest first. */
+        get: operations["listSeasons"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seasons/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Save a season under an ID that the client chooses.
+         * @description A seller can save 50 seasons. Saving one changes no order.
+         */
+        put: operations["saveSeason"];
+        post?: never;
+        /** Delete a season. Its orders and tickets stay. */
+        delete: operations["deleteSeason"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seasons/{id}/renewals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reserve their seats in this season for the holders of an earlier one.
+         * @description Each holder gets one mail, whose link opens the first night's order. The holder or staff pay it
+         *     with POST /api/baskets. Send `next` as `after` until the answer has no `next`. A repeat reserves
+         *     nothing twice.
+         */
+        post: operations["renewSeason"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sellers/{id}/offers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A seller's seasons that are on sale, and whether it sells gift cards. */
+        get: operations["getOffers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sellers/{seller}/seasons/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A season with its nights and the places that are free on all of them.
+         * @description Only the seller's staff see a season that is not on sale.
+         */
+        get: operations["getSeason"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sellers/{seller}/seasons/{id}/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reserve the same places on every night of a season.
+         * @description It places one order for each night, or none. A refusal names the date. Pay `orderId` with
+         *     POST /api/baskets. Cancelling one of the orders cancels all of them.
+         */
+        post: operations["orderSeason"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/gift-cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether the seller sells gift cards, and their outstanding total. */
+        get: operations["getGiftCardSettings"];
+        /**
+         * Start or stop selling gift cards. Sold cards stay valid.
+         * @description A shop with payouts gets 409 `basket_refused`.
+         */
+        put: operations["setGiftCardSettings"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/gift-cards/sold": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's gift cards. */
+        get: operations["listSoldGiftCards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/gift-cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The gift cards that the caller has bought. */
+        get: operations["listGiftCards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sellers/{id}/gift-cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Order a gift card.
+         * @description A gift card is an order without tickets. Pay it with POST /api/payments, unless staff sold it
+         *     with `payment`. Staff refund its free balance with POST /api/orders/{id}/refunds.
+         */
+        post: operations["orderGiftCard"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/gift-card.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A paid gift card with its code.
+         * @description For its buyer, and for the box office if that has sold it.
+         */
+        get: operations["printGiftCard"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/gift-cards/balances": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * What is left on a gift card.
+         * @description A wrong code gets 400 `unknown_gift_card`, and too many wrong codes get 429.
+         */
+        post: operations["getGiftCardBalance"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -4710,7 +5042,12 @@ export interface components {
          *     - `second_factor_required`: Repeat the request with a code in `secondFactor`.
          *     - `invalid_second_factor`: The code is wrong or was already used.
          *     - `second_factor_missing`: The organisation requires a second factor of its members.
-         *     - `not_returnable`: The show's terms do not let the buyer return these tickets.
+         *     - `not_returnable`: The show's terms do not let the buyer return or exchange these tickets.
+         *     - `invalid_basket`: A field of the basket is missing or not valid.
+         *     - `basket_refused`: A rule of baskets, exchanges or gift cards forbids this; the message says which.
+         *     - `invalid_season`: A field of the season is not valid.
+         *     - `invalid_gift_card`: A field of the gift card is not valid.
+         *     - `unknown_gift_card`: The seller has no gift card with this code.
          *     - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
          *     - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
          *     - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
@@ -4867,7 +5204,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link, health_failed, operator_added, operator_removed, reservation, payment_reminder and reservation_lapsed. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated, invitation, seats_moved, message, resale_cancelled, sale_lost, handover_lost, resale_lost, resale_reverted, order_claimed, gift, change_address, address_notice, charged_back, dispute_won, chargeback_reversed, proceeds_withheld, tickets_restated, resale_restated, second_factor_set, second_factor_removed, organisation_notice, tickets_redirected, sign_in_link, health_failed, operator_added, operator_removed, reservation, payment_reminder, reservation_lapsed, basket_confirmation and gift_card. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -5057,6 +5394,11 @@ export interface components {
             extras?: components["schemas"]["OrderedExtra"][];
             /** @description Present if it was placed to be paid later. */
             paysLater?: boolean;
+            /** @description Present if only POST /api/baskets can pay it. */
+            needsBasket?: boolean;
+            seasonId?: components["schemas"]["Id"];
+            /** @description Present with `seasonId` for a night of a season. */
+            seasonName?: string;
         };
         Payment: {
             id: components["schemas"]["Id"];
@@ -5124,6 +5466,8 @@ export interface components {
                 toReseller?: boolean;
                 /** @description Present if the ticket was resold, and has come back because that resale was undone. */
                 resaleUndone?: boolean;
+                /** @description Present if it was given in exchange or returned through a basket. */
+                exchanged?: boolean;
             }[];
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
@@ -5227,6 +5571,39 @@ export interface components {
             answers?: components["schemas"]["Answer"][];
             /** @description Present if the invoice should name its buyer, who has given no address. */
             needsAddress?: boolean;
+            /** @description Present for a show's order, a basket and a gift card. */
+            sellerId?: string;
+            /** @description Present if only POST /api/baskets can pay it. */
+            needsBasket?: boolean;
+            /** @description The basket that has paid it or is paying it. */
+            basketId?: components["schemas"]["Id"];
+            /** @description Present for a night of a season. */
+            season?: {
+                id: components["schemas"]["Id"];
+                name: string;
+                /** @description Of all nights. */
+                total: number;
+                orderIds: components["schemas"]["Id"][];
+            };
+            /** @description Present if the order replaces these tickets. */
+            exchange?: {
+                orderId: components["schemas"]["Id"];
+                ticketIds: components["schemas"]["Id"][];
+            };
+            contributions?: components["schemas"]["Contribution"][];
+            /** @description Present for a basket. It has no `items`, and its `total` is only what its own payment charges. */
+            basket?: {
+                /** @description What exchanged tickets gave beyond the price. */
+                excess: number;
+                parts: components["schemas"]["BasketPart"][];
+            };
+            /** @description Present for a gift card. It has no `items`. */
+            giftCard?: {
+                value: number;
+                balance: number;
+                /** @description Once it is paid: for its buyer, or for staff if they sold it. */
+                code?: string;
+            };
         };
         CodeForm: {
             /** @description At least four characters. Case, accents, blanks and dashes are ignored. Without it, the shop makes one up. */
@@ -5297,10 +5674,10 @@ export interface components {
                 ticketIds?: components["schemas"]["Id"][];
             }[];
             /**
-             * @description `later` makes a reservation.
+             * @description `later` makes a reservation. `basket` leaves the order for POST /api/baskets, and an exchange needs it.
              * @enum {string}
              */
-            payment: "cash" | "terminal" | "complimentary" | "later";
+            payment: "cash" | "terminal" | "complimentary" | "later" | "basket";
             code?: string;
             name?: string;
             email?: string;
@@ -5317,6 +5694,7 @@ export interface components {
             payBy?: string;
             /** @description With `later`: issue the invoice before the payment. */
             invoice?: boolean;
+            exchange?: components["schemas"]["Exchange"];
         };
         CashReportLine: {
             /** Format: date */
@@ -5340,6 +5718,243 @@ export interface components {
             currency: string;
             live: components["schemas"]["CashReportLine"][];
             test: components["schemas"]["CashReportLine"][];
+        };
+        /** @description The tickets of a paid order that the new order replaces. The new order must be paid with POST /api/baskets, also if it is free. It takes the old answers unless the request has its own. */
+        Exchange: {
+            orderId: components["schemas"]["Id"];
+            ticketIds: components["schemas"]["Id"][];
+            /** @description The old order's token, for a guest. */
+            token?: string;
+            /** @description Only for the box office. */
+            waiveFee?: boolean;
+        };
+        /**
+         * @description Case, blanks and dashes do not matter.
+         * @example ABCD-EFGH-JKMN-PQRS
+         */
+        GiftCardCode: string;
+        BasketForm: {
+            orders: {
+                id: components["schemas"]["Id"];
+                /** @description The order's token, for a guest. */
+                token?: string;
+            }[];
+            /** @description They are used in this order. */
+            giftCards?: {
+                code: components["schemas"]["GiftCardCode"];
+                /** @description The most that is taken from the card. */
+                amount?: number;
+            }[];
+            /** @description What the buyer expects to be charged. If that differs, the answer is 409. */
+            due?: number;
+            /** @description As in POST /api/payments. It is not needed if nothing is due. */
+            paymentMethod?: string;
+            /** @description A card token in place of `paymentMethod`. */
+            token?: string;
+            termsVersion?: components["schemas"]["Id"];
+            /**
+             * @description How the box office took the money.
+             * @enum {string}
+             */
+            payment?: "cash" | "terminal" | "transfer";
+        };
+        BasketQuote: {
+            currency: string;
+            sellerId: string;
+            /** @description The sum of the orders. */
+            total: number;
+            /** @description What exchanged tickets give, after `fee`. */
+            credit: number;
+            /** @description What the seller keeps of exchanged tickets. */
+            fee: number;
+            /** @description What is charged. */
+            due: number;
+            /** @description What goes back to the buyer. */
+            excess: number;
+            orders: {
+                orderId: components["schemas"]["Id"];
+                amount: number;
+            }[];
+            /** @description In the order of the request. */
+            giftCards: {
+                /** @description What the card pays. It can be 0. */
+                amount: number;
+                /** @description Before this purchase. */
+                balance: number;
+            }[];
+        };
+        BasketPart: {
+            /**
+             * @description An order that it pays, tickets given in exchange, or a gift card that pays.
+             * @enum {string}
+             */
+            kind: "order" | "tickets" | "gift_card";
+            orderId: components["schemas"]["Id"];
+            amount: number;
+            /** @description How much of `amount` has gone back. */
+            returned: number;
+        };
+        /** @description What an exchange of the order's tickets, or a use of a gift card, gave to a basket. */
+        Contribution: {
+            basketId: components["schemas"]["Id"];
+            amount: number;
+            /** @description How much of `amount` has come back. */
+            returned: number;
+            fee: number;
+            ticketIds: components["schemas"]["Id"][];
+            /** @description True until the basket is paid. */
+            pending: boolean;
+        };
+        ReturnForm: {
+            /** @description By default all remaining tickets. */
+            ticketIds?: components["schemas"]["Id"][];
+            /** @description Issue a gift card instead of returning money. */
+            giftCard?: boolean;
+            /** @description Only for the box office. */
+            waiveFee?: boolean;
+        };
+        Return: {
+            basketId: components["schemas"]["Id"];
+            /** @description What the buyer gets. */
+            amount: number;
+            giftCardId?: components["schemas"]["Id"];
+            /** @description The gift card's token, for a guest. */
+            token?: string;
+        };
+        SeasonPrice: {
+            category: string;
+            /** @description For one place on all nights, with tax and fees. */
+            price: number;
+        };
+        SeasonForm: {
+            name: string;
+            description?: string;
+            /** @description By default true. False leaves the season to the box office and to renewals. */
+            onSale?: boolean;
+            /** @description Published shows with the same seating plan, or with none. */
+            showIds: components["schemas"]["Id"][];
+            prices: {
+                category: string;
+                price: number | string;
+            }[];
+        };
+        Season: {
+            id: components["schemas"]["Id"];
+            sellerId: string;
+            name: string;
+            description: string;
+            onSale: boolean;
+            showIds: components["schemas"]["Id"][];
+            prices: components["schemas"]["SeasonPrice"][];
+        };
+        SeasonNight: {
+            showId: components["schemas"]["Id"];
+            title: string;
+            /** @description Local time. */
+            startsAt: string;
+            timeZone: string;
+            venue: string;
+            status: components["schemas"]["ShowStatus"];
+        };
+        SeasonDetails: {
+            id: components["schemas"]["Id"];
+            sellerId: string;
+            name: string;
+            description: string;
+            onSale: boolean;
+            showIds: components["schemas"]["Id"][];
+            prices: {
+                category: string;
+                price: number;
+                /** @description How many places are free on all nights. */
+                available: number;
+                /** @description The sum of the nights' list prices. */
+                singlePrice: number;
+            }[];
+            currency: string;
+            /** @description Earliest first. */
+            nights: components["schemas"]["SeasonNight"][];
+            /** @description The show whose plan and ticket IDs stand for all nights. */
+            planShowId: components["schemas"]["Id"];
+            /** @description A bitmap in base64, or empty without seats. Seat i is free on all nights if bit i % 8 of byte i / 8 is set. */
+            freeSeats: string;
+        };
+        SellerOffers: {
+            giftCards: boolean;
+            seasons: components["schemas"]["Season"][];
+        };
+        SeasonOrderForm: {
+            items: {
+                category: string;
+                quantity?: number;
+                ticketIds?: components["schemas"]["Id"][];
+            }[];
+            /** @description A guest must give this and `email`. */
+            name?: string;
+            email?: string;
+            termsVersion?: components["schemas"]["Id"];
+            answers?: components["schemas"]["GivenAnswers"];
+            ticketAnswers?: components["schemas"]["GivenAnswers"][];
+            /**
+             * @description Makes it a sale of the box office.
+             * @enum {string}
+             */
+            payment?: "basket";
+        };
+        SeasonOrder: {
+            orderId: components["schemas"]["Id"];
+            /** @description One for each night. */
+            orderIds: components["schemas"]["Id"][];
+            total: number;
+            /** Format: date-time */
+            expiresAt: string;
+            /** @description The token of `orderId`, for a guest. */
+            token?: string;
+        };
+        RenewalForm: {
+            /** @description The earlier season. */
+            from: components["schemas"]["Id"];
+            /** @description A local date or time. */
+            payBy: string;
+            /** @description The `next` of the previous answer. */
+            after?: string;
+        };
+        Renewals: {
+            /** @description How many holders have a reservation. */
+            reserved: number;
+            /** @description The earlier season's orders whose seats could not be reserved. */
+            failed: {
+                orderId: components["schemas"]["Id"];
+                orderNumber: components["schemas"]["OrderNumber"];
+                reason: string;
+            }[];
+            /** @description Present if there are more holders. */
+            next?: string;
+        };
+        GiftCardSettings: {
+            onSale: boolean;
+            currency: string;
+            /** @description The sum of the balances of the seller's cards. */
+            outstanding: number;
+        };
+        GiftCardForm: {
+            /** @description At most 10,000. */
+            amount: number | string;
+            /** @description A guest must give this and `email`. */
+            name?: string;
+            email?: string;
+            /**
+             * @description Makes it a sale of the box office, which is paid at once.
+             * @enum {string}
+             */
+            payment?: "cash" | "terminal";
+        };
+        GiftCardBalance: {
+            balance: number;
+            currency: string;
+            sellerId: string;
+            /** @description Only for the seller's staff. */
+            orderId?: components["schemas"]["Id"];
         };
         /** @description The first request needs `name`, `address` and `timeZone`. */
         InvoiceDetailsForm: {
@@ -5739,6 +6354,8 @@ export interface components {
             income: number;
             /** @description At the end of the month. */
             openInvoices: number;
+            /** @description The outstanding total of gift cards at the end of the month. */
+            giftCards?: number;
             /** @description This field and the next two are only for a venue's own shop. */
             gatewayFees?: number;
             paidToBank?: number;
@@ -5782,6 +6399,10 @@ export interface components {
             returnHoursBefore?: number | string | null;
             /** @description What the seller keeps of each returned ticket. It needs `returnHoursBefore`. */
             returnFee?: number | string | null;
+            /** @description Buyers may exchange unused tickets until so many hours before the start. Null forbids that. */
+            exchangeHoursBefore?: number | string | null;
+            /** @description What the seller keeps of each exchanged ticket. It needs `exchangeHoursBefore`. */
+            exchangeFee?: number | string | null;
             /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
             taxRate?: number | string | null;
             /** @description By default true. False adds the tax to price and fee. */
@@ -5900,6 +6521,9 @@ export interface components {
             /** @description Present if buyers may return tickets. */
             returnHoursBefore?: number;
             returnFee?: number;
+            /** @description Present if buyers may exchange tickets. */
+            exchangeHoursBefore?: number;
+            exchangeFee?: number;
             offerMinutes: number;
             seats: number;
             /** @description Seats and general admission places. */
@@ -5981,6 +6605,10 @@ export interface components {
             returnHoursBefore?: number | string | null;
             /** @description What the seller keeps of each returned ticket. It needs `returnHoursBefore`. */
             returnFee?: number | string | null;
+            /** @description Buyers may exchange unused tickets until so many hours before the start. Null forbids that. */
+            exchangeHoursBefore?: number | string | null;
+            /** @description What the seller keeps of each exchanged ticket. It needs `exchangeHoursBefore`. */
+            exchangeFee?: number | string | null;
             /** @description In percent, with up to three decimals. It needs the invoice details. Without it, there are no invoices. */
             taxRate?: number | string | null;
             /** @description By default true. False adds the tax to price and fee. */
@@ -6060,6 +6688,9 @@ export interface components {
             /** @description Present if buyers may return tickets. */
             returnHoursBefore?: number;
             returnFee?: number;
+            /** @description Present if buyers may exchange tickets. */
+            exchangeHoursBefore?: number;
+            exchangeFee?: number;
             offerMinutes?: number;
             seats?: number;
             capacity?: number;
@@ -6396,6 +7027,10 @@ export interface components {
             paid: number;
             /** @description What the box office took, less its refunds and what it still owes. The seller has this money, so it is not part of `net`. */
             boxOffice?: number;
+            /** @description The change in the outstanding total of gift cards. */
+            giftCards?: number;
+            /** @description The value that exchanges and gift cards moved from counter sales to online sales. */
+            fromBoxOffice?: number;
             /** @description The balance at the end of the month. */
             closing: components["schemas"]["PayeeBalance"];
         };
@@ -6414,7 +7049,7 @@ export interface components {
          * @description The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
          * @enum {string}
          */
-        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings" | "sales_tax" | "tax_in_sales" | "open_invoices" | "unpaid_sales" | "bank" | "bank_payouts";
+        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings" | "sales_tax" | "tax_in_sales" | "open_invoices" | "unpaid_sales" | "bank" | "bank_payouts" | "basket_payments" | "basket_refunds" | "gift_cards";
         Posting: {
             account: components["schemas"]["LedgerAccount"];
             /** @description Debits are positive and credits negative. */
@@ -7440,6 +8075,15 @@ export interface components {
                  *       ]
                  *     }
                  */
+                "application/json": components["schemas"]["Errors"];
+            };
+        };
+        /** @description `basket_refused`, `payment_disputed`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved. */
+        BasketRefused: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
                 "application/json": components["schemas"]["Errors"];
             };
         };
@@ -9430,6 +10074,7 @@ export interface operations {
                     ticketAnswers?: components["schemas"]["GivenAnswers"][];
                     /** @description Reserve now and pay later, if the show allows it. It needs a confirmed account. */
                     payLater?: boolean;
+                    exchange?: components["schemas"]["Exchange"];
                     /** @description With `payLater`: issue the invoice at once, to the address in the next four fields. */
                     invoice?: boolean;
                     name?: string;
@@ -10153,6 +10798,7 @@ export interface operations {
                     /** @description One for each ticket, in the order of the request. */
                     ticketAnswers?: components["schemas"]["GivenAnswers"][];
                     termsVersion?: components["schemas"]["Id"];
+                    exchange?: components["schemas"]["Exchange"];
                 };
             };
         };
@@ -14671,6 +15317,653 @@ export interface operations {
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    quoteBasket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BasketForm"];
+            };
+        };
+        responses: {
+            /** @description The amounts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BasketQuote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["BasketRefused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    payBasket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BasketForm"];
+            };
+        };
+        responses: {
+            /** @description Paid. All its orders are complete. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            /** @description Not paid yet. Pass `payment.clientSecret` to Stripe.js for the 3-D Secure challenge. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            402: components["responses"]["Declined"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["BasketRefused"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    refundBasket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The basket. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    returnTickets: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ReturnForm"];
+            };
+        };
+        responses: {
+            /** @description The tickets have ended. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Return"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSeasons: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Season"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    saveSeason: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeasonForm"];
+            };
+        };
+        responses: {
+            /** @description The season. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Season"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    deleteSeason: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    renewSeason: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenewalForm"];
+            };
+        };
+        responses: {
+            /** @description One batch of holders. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Renewals"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getOffers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The offers. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SellerOffers"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSeason: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The seller's ID. */
+                seller: string;
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The season. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeasonDetails"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    orderSeason: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The seller's ID. */
+                seller: string;
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeasonOrderForm"];
+            };
+        };
+        responses: {
+            /** @description Reserved. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeasonOrder"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getGiftCardSettings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The setting and the total. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftCardSettings"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setGiftCardSettings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    onSale: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The setting and the total. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftCardSettings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSoldGiftCards: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listGiftCards: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    orderGiftCard: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftCardForm"];
+            };
+        };
+        responses: {
+            /** @description The order's ID, and a guest's token. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        orderId: components["schemas"]["Id"];
+                        token?: string;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    printGiftCard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getGiftCardBalance: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    code: components["schemas"]["GiftCardCode"];
+                };
+            };
+        };
+        responses: {
+            /** @description The balance. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftCardBalance"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
