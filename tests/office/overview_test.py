@@ -79,11 +79,11 @@ class Overview(OfficeShop):
         self.assertEqual(self.sold("Asia/Kathmandu"), [5, 70])
         self.ann.resell(resold, price=20)
         self.ben.buy(resold["id"])
-        totals = self.seller.does("GET", f"shows/{show}/sales")
-        self.assertEqual(self.sold()[1], totals["takings"] + 30)
-        before = self.sold()
+        eventually("the reseller's refund", lambda: self.ann.refunded(resold) == 40)
+        self.assertEqual(self.sold(), [5, 70])
+        self.assertEqual(self.seller.does("GET", f"shows/{show}/sales")["takings"], 40)
         self.restart()
-        self.assertEqual(self.sold(), before)
+        self.assertEqual(self.sold(), [5, 70])
 
     def test_the_last_of_thirty_days_is_today(self):
         days = [day["date"] for day in self.seller.does("GET", "seller/daily-sales")]
