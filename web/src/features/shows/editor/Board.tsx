@@ -119,19 +119,23 @@ export function Board({ drawing, categories, tool, chosen, stateOf, ...on }: Pro
   const [cursorId, setCursor] = useState<number>();
   const moved = tool === 'move' ? chosen : undefined;
   const own = useMemo(() => hallOf(moved ? [moved] : [], categories), [moved, categories]);
+  const rest = useMemo(
+    () =>
+      hallOf(
+        drawing.filter((piece) => piece !== moved),
+        categories,
+      ),
+    [drawing, moved, categories],
+  );
   const cursor = tool === 'seats' ? hall.seats.find(({ index }) => index === cursorId) : undefined;
 
   useEffect(() => {
-    const rest = hallOf(
-      drawing.filter((piece) => piece !== moved),
-      categories,
-    );
     const frame = requestAnimationFrame(() => {
       if (canvas.current) drawHall(canvas.current, rest, view, stateOf, cursor);
       if (lifted.current) drawHall(lifted.current, own, view, stateOf, undefined);
     });
     return () => cancelAnimationFrame(frame);
-  }, [canvas, lifted, drawing, moved, own, categories, view, stateOf, cursor]);
+  }, [canvas, lifted, rest, own, view, stateOf, cursor]);
 
   const finish = (ended: Drag): void => {
     const { x, y } = offsetOf(ended);

@@ -49,11 +49,11 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
   );
   const chosen = drawing.find(({ id }) => id === chosenId);
   const seats = drawing.flatMap(seatsOf);
-  const countOf = (name: string): number =>
-    seats.filter(({ category }) => category === name).length;
-  const [usual] = categories
-    .map((name) => ({ name, count: countOf(name) }))
-    .sort((a, b) => b.count - a.count);
+  const counts = categories.map((name) => ({
+    name,
+    count: seats.filter(({ category }) => category === name).length,
+  }));
+  const [usual] = [...counts].sort((a, b) => b.count - a.count);
 
   const act = (next: Drawing): void => setRefusal({ of: drawing, text: edit(next) });
   const withPiece = (change: Partial<Piece>): Drawing =>
@@ -117,10 +117,10 @@ export function HallEditor({ editing, known }: { editing: Editing; known: string
                 {plural({ count: seats.length }, { one: '# seat', other: '# seats' })}
               </strong>
             </li>
-            {categories.map((name, i) => (
+            {counts.map(({ name, count }, i) => (
               <li key={name}>
                 <span className={shows.swatch} style={{ background: colourOf(i) }} />{' '}
-                <bdi>{name}</bdi>: {formatCount(countOf(name))}
+                <bdi>{name}</bdi>: {formatCount(count)}
               </li>
             ))}
             {taken.size > 0 && <li>{t`Small grey seats are sold or reserved.`}</li>}
