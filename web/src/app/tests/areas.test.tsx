@@ -13,7 +13,7 @@ test('each area has its own navigation, with one way in and one way back', async
   expect(places()).toEqual(['For sale', 'My tickets', 'Sell']);
   await follow('Sell');
   await screen.findByRole('navigation', { name: 'Organiser' });
-  expect(places()).toEqual(['Overview', 'Orders', 'Box office', 'Check-in', 'My shows', 'Listings', 'Promo codes', 'Audience', 'Sales and payouts', 'Invoices', 'Organisation', 'Halls', 'Your website', 'Back to the shop']);
+  expect(places()).toEqual(['Overview', 'Orders', 'Box office', 'Check-in', 'My shows', 'Seasons', 'Listings', 'Promo codes', 'Gift cards', 'Audience', 'Sales and payouts', 'Invoices', 'Organisation', 'Halls', 'Your website', 'Back to the shop']);
   expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent('Overview');
   await follow('Control room');
   expect(places()).toEqual(['Orders', 'Support', 'Money', 'Mail', 'Identity', 'Operators', 'Events', 'Engine', 'Back to the shop']);

@@ -18,6 +18,8 @@ type Mail = Schemas['Mail'];
 
 const kindNames = (): Record<string, string> => ({
   confirmation: t`Tickets`,
+  basket_confirmation: t`Tickets`,
+  gift_card: t`Gift card`,
   sale: t`Sale`,
   refund: t`Refund`,
   show_cancelled: t`Show cancelled`,

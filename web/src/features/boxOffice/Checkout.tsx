@@ -1,7 +1,7 @@
 // Takes the code, the kind of payment and the buyer's contact, and sells the chosen tickets.
 import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type ReactNode, useId, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Check } from '@/components/Check';
 import { Field } from '@/components/Field';
@@ -9,6 +9,7 @@ import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { QuestionFields } from '@/components/QuestionFields';
+import { RadioGroup } from '@/components/RadioGroup';
 import { answersBody, type AskedTicket, type Given } from '@/lib/answers';
 import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
@@ -17,10 +18,11 @@ import { paymentNames, type Schemas } from '@/lib/office';
 import { refusal } from '@/lib/refusals';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
+import { CodeForm } from './CodeForm';
 import { contact_fields, ContactFields, no_contact } from './ContactFields';
-import { atCodeField, type TypedCode } from './useCode';
+import { atCodeField, requireApplied, type TypedCode } from './useCode';
 
-export interface Basket {
+export interface Selection {
   items: NonNullable<Schemas['BoxOfficeSale']['items']>;
   tickets: AskedTicket[];
   extras: Schemas['BoxOfficeSale']['extras'];
@@ -32,14 +34,15 @@ type Payment = Schemas['BoxOfficeSale']['payment'];
 
 interface Props {
   show: Schemas['Show'];
-  basket: Basket;
+  selection: Selection;
   code: TypedCode;
+  hasBasket: boolean;
   onSold: (sale: Sale) => void;
+  onAdded: (orderId: string) => void; // to the basket
 }
 
-export function Checkout({ show: { id: showId, questions, taxRate }, basket: { items, tickets, extras, count, total }, code, onSold }: Props): ReactNode {
+export function Checkout({ show: { id: showId, questions, taxRate }, selection: { items, tickets, extras, count, total }, code, hasBasket, onSold, onAdded }: Props): ReactNode {
   const client = useQueryClient();
-  const group = useId();
   const details = useRef<HTMLDetailsElement>(null);
   const [payment, setPayment] = useState<Payment>('cash');
   const [terms, setTerms] = useState({ payBy: '', invoice: false });
@@ -48,18 +51,21 @@ export function Checkout({ show: { id: showId, questions, taxRate }, basket: { i
   const [contact, setContact] = useState(no_contact);
   // A complimentary ticket needs no discount, and must not take one of a code's uses.
   const isGift = payment === 'complimentary';
+  const mayAdd = !isGift && !isLater;
   const typed = isGift ? '' : code.text.trim();
-  const sell = useMutation<Sale, unknown>({
-    mutationFn: async () => {
-      if (typed && !code.applied) throw refusal('code', t`Apply the code, or clear this field.`);
+  const sell = useMutation<Sale, unknown, Payment>({
+    mutationFn: async (kind) => {
+      if (typed) requireApplied(code);
       try {
         if (isLater && !contact.name.trim()) throw refusal('name', t`Enter a name, so that you can find the reservation.`);
-        return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, extras, payment, ...(typed ? { code: typed } : {}), ...contact, ...(isLater ? terms : {}), ...answersBody(questions, tickets, given) });
+        return await once<Sale>(`counter:${showId}`, '/api/box-office/sales', { showId, items, extras, payment: kind, ...(typed ? { code: typed } : {}), ...contact, ...(isLater ? terms : {}), ...answersBody(questions, tickets, given) });
       } catch (error) {
         if (details.current && contact_fields.some((name) => fieldErrors(error, name).length > 0)) details.current.open = true;
         throw atCodeField(error);
       }
     },
+    // The basket gets the order even if another show has been chosen meanwhile.
+    onSuccess: ({ orderId }, kind) => kind === 'basket' && onAdded(orderId),
     onSettled: () => {
       void client.invalidateQueries({ queryKey: [...keys.shows, showId] });
       void client.invalidateQueries({ queryKey: keys.orders });
@@ -71,16 +77,7 @@ export function Checkout({ show: { id: showId, questions, taxRate }, basket: { i
   const forgetRefusal = (): void => void (sell.isError && sell.reset());
   return (
     <div className={css.card}>
-      <fieldset className={css.group}>
-        <legend>{t`Payment`}</legend>
-        <div className={css.row}>
-          {Object.entries({ cash, terminal, complimentary, later: t`Pay later` }).map(([value, name]) => (
-            <Check key={value} type="radio" name={group} checked={payment === value} onChange={() => setPayment(value as Payment)}>
-              {name}
-            </Check>
-          ))}
-        </div>
-      </fieldset>
+      <RadioGroup legend={t`Payment`} names={{ cash, terminal, complimentary, later: t`Pay later` }} value={payment} onChange={setPayment} />
       {!isGift && <CodeForm code={code} saleError={sell.error} onChange={forgetRefusal} />}
       {/* It has no submit button, so that Enter in a field sells nothing. */}
       <Form label={t`Sale`} error={sell.error} onSubmit={() => undefined}>
@@ -102,40 +99,15 @@ export function Checkout({ show: { id: showId, questions, taxRate }, basket: { i
           <span>{t`Total for ${plural(count, { one: '# ticket', other: '# tickets' })}`}</span> <strong>{price}</strong>
         </p>
         <ErrorNotice error={sell.error} fields={['code', 'payBy', ...contact_fields]} />
-        <Button look="primary" disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(undefined, { onSuccess: onSold })}>
+        <Button look={mayAdd && hasBasket ? 'plain' : 'primary'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(payment, { onSuccess: onSold })}>
           {count > 0 ? label : t`Choose tickets`}
         </Button>
+        {mayAdd && (
+          <Button look={hasBasket ? 'primary' : 'plain'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate('basket')}>
+            {t`Add to the basket`}
+          </Button>
+        )}
       </Form>
     </div>
-  );
-}
-
-function CodeForm({ code, saleError, onChange }: { code: TypedCode; saleError: unknown; onChange: () => void }): ReactNode {
-  const error = code.error ?? saleError;
-  const most = code.applied?.code?.maxTickets;
-  const apply = (): void => {
-    onChange();
-    code.apply();
-  };
-  const type = (text: string): void => {
-    onChange();
-    code.type(text);
-  };
-  const accepted = most ? t`The code is applied. It is for at most ${plural(most, { one: '# ticket', other: '# tickets' })}.` : t`The code is applied.`;
-  return (
-    <Form label={t`Apply a promo code`} error={error} onSubmit={apply}>
-      <div>
-        <div className={css.inline}>
-          <Field label={t`Promo code (optional)`} autoComplete="off" value={code.text} errors={fieldErrors(error, 'code')} onChange={({ target }) => type(target.value)} />
-          <Button type="submit" busy={code.isPending}>
-            {t`Apply`}
-          </Button>
-        </div>
-        <p role="status" className={css.small}>
-          {code.applied && accepted}
-        </p>
-      </div>
-      <ErrorNotice error={code.error} fields={['code']} />
-    </Form>
   );
 }

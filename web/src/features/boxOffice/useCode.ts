@@ -1,9 +1,10 @@
 // The code that is typed at the counter, and the prices that it gives.
+import { t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { send } from '@/lib/api';
 import type { Schemas } from '@/lib/office';
-import { atField } from '@/lib/refusals';
+import { atField, refusal } from '@/lib/refusals';
 
 export interface TypedCode {
   text: string;
@@ -16,6 +17,11 @@ export interface TypedCode {
 }
 
 export const atCodeField = (error: unknown): unknown => atField(error, 'code', ['unknown_code', 'invalid_code', 'code_used_up']);
+
+/** A code that is typed but not applied would change the price that the page shows. */
+export function requireApplied({ text, applied }: TypedCode): void {
+  if (text.trim() && !applied) throw refusal('code', t`Apply the code, or clear this field.`);
+}
 
 export function useCode(showId: string): TypedCode {
   const [text, setText] = useState('');

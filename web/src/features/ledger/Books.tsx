@@ -14,13 +14,14 @@ import { Unavailable } from './Unavailable';
 type Month = Schemas['BooksMonth'];
 type Names = Partial<Record<Exclude<keyof Month, 'month'>, string>>;
 
-const incomeNames = (): Names => ({
+const incomeNames = (months: Month[]): Names => ({
   income: t`Income`,
   tax: t`Tax`,
   online: t`Online`,
   boxOffice: t`Box office and transfers`,
   unpaid: t`Change in open invoices`,
   openInvoices: t`Open invoices at the end`,
+  ...(months.some(({ giftCards }) => giftCards) ? { giftCards: t`Gift cards at the end` } : {}),
 });
 const gatewayNames = (): Names => ({
   gatewayFees: t`Stripe’s fees`,
@@ -55,7 +56,7 @@ export function Books(): ReactNode {
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>
           {modes.includes('test') && <h3>{titles[mode]}</h3>}
-          {table(t`${{ mode: titles[mode] }}: income`, data[mode], incomeNames())}
+          {table(t`${{ mode: titles[mode] }}: income`, data[mode], incomeNames(data[mode]))}
           {data[mode].some(({ atGateway }) => atGateway !== undefined) &&
             table(t`${{ mode: titles[mode] }}: Stripe`, data[mode], gatewayNames())}
         </div>

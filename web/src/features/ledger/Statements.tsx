@@ -41,6 +41,8 @@ const columns = (): Column[] => [
   ),
   ...(['held', 'due', 'debt'] as const).map((field): Column => ({ name: closingNames()[field], of: ({ closing }) => closing[field] })),
   { name: t`Taken at the box office`, of: ({ boxOffice = 0 }) => boxOffice },
+  { name: t`Moved from the box office`, of: ({ fromBoxOffice = 0 }) => fromBoxOffice },
+  { name: t`Change in gift cards`, of: ({ giftCards = 0 }) => giftCards },
 ];
 
 // More amounts than these do not fit across the page.

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Figures } from '@/components/Figures';
+import type { Sale } from '@/lib/schema';
 
 const amountNames = () => ({
   sales: t`Sales`,
@@ -19,4 +20,12 @@ const always_shown = ['sales', 'fees', 'refunds', 'net'];
 export function Amounts({ amounts, large }: { amounts: Record<(typeof names)[number], number>; large?: boolean }): ReactNode {
   const shown = names.filter((name) => amounts[name] !== 0 || always_shown.includes(name));
   return <Figures endsInSum large={large} figures={shown.map((name) => [amountNames()[name], amounts[name]])} />;
+}
+
+/** A basket or a gift card earns nothing itself, so it has no fees and no net amount. */
+export function PaidAmounts({ sale: { total, refunded, disputed, owed, giftCard } }: { sale: Sale }): ReactNode {
+  const { refunds, disputes, owed: debt } = amountNames();
+  const returned = ([[refunds, refunded], [disputes, disputed], [debt, owed]] as const).filter(([, amount]) => amount !== 0);
+  if (!giftCard) return <Figures figures={[[t`Charged`, total], ...returned]} />;
+  return <Figures endsInSum figures={[[t`Value`, giftCard.value], ...returned, [t`Left on the card`, giftCard.balance]]} />;
 }

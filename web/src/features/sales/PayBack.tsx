@@ -9,6 +9,7 @@ import { once } from '@/lib/intent';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { refundSale } from './api';
+import { takesPayback } from './refundable';
 import css from './sales.module.css';
 import { useSaleCommand } from './useSaleCommand';
 
@@ -17,7 +18,7 @@ export function RecordPayback({ sale }: { sale: Sale }): ReactNode {
   const amount = money(sale.owed, useCurrency());
   const run = (): Promise<void> =>
     command(async () => {
-      await (sale.payLater ? once(`payback:${sale.orderId}`, `/api/orders/${sale.orderId}/paybacks`, {}) : refundSale(sale, { relist: false }));
+      await (takesPayback(sale) ? once(`payback:${sale.orderId}`, `/api/orders/${sale.orderId}/paybacks`, {}) : refundSale(sale, { relist: false }));
       announce(t`The refund is recorded.`);
     });
   const question = { question: t`Have you paid back ${amount}?`, consequence: t`It is entered in the cash report under your name. This cannot be undone.`, yes: t`Yes, it is paid back`, no: t`Not yet` };

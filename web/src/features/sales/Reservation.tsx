@@ -12,6 +12,7 @@ import { type CounterPayment, paymentNames, type Schemas } from '@/lib/office';
 import { readPrice, signOf, tidyPrice } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
+import { endReservation } from './api';
 import { RecordPayback } from './PayBack';
 import { Facts } from './SaleFacts';
 import css from './sales.module.css';
@@ -53,14 +54,14 @@ export function Reservation({ sale, terms, mayRecord }: Props & { mayRecord: boo
       label={t`End the reservation`}
       look="danger"
       fields={[]}
-      run={() => command(() => request('DELETE', `${path}/hold`, { idempotencyKey: newKey() }))}
+      run={() => command(() => endReservation(sale.orderId))}
     />
   );
   return (
     <>
       <Facts
         facts={[
-          [t`Total`, isOpen && money(sale.total, currency)],
+          [t`Total`, isOpen && money(sale.season?.total ?? sale.total, currency)],
           [t`Pay by`, isOpen && formatDateTime(new Date(terms.payBy))],
           [t`Payment reference`, inFours(terms.reference)],
           [t`Received so far`, isOpen && received],
@@ -70,11 +71,11 @@ export function Reservation({ sale, terms, mayRecord }: Props & { mayRecord: boo
       {mayRecord && sale.total > 0 && (
         <Disclosure
           items={[
-            {
+            !sale.needsBasket && {
               label: isOpen ? t`Record a payment…` : t`Record more money…`,
               form: (close) => <ReceiptForm sale={sale} terms={terms} onDone={close} />,
             },
-            isOpen && { label: t`Change the deadline…`, form: move },
+            isOpen && !sale.season && { label: t`Change the deadline…`, form: move },
             isOpen &&
               received !== '' && {
                 label: t`Pay back what has arrived…`,

@@ -6,11 +6,11 @@ import { Loading, NextPage } from '@/components/Loading';
 import { Section } from '@/components/Page';
 import { formatCount, formatDateTime, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
-import { occasionText } from '@/lib/occasion';
 import { rowsIn, useOwnPages } from '@/lib/office';
 import { Link } from '@/lib/router';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
+import { whatAndWhen } from './names';
 
 const poll_ms = 15_000;
 const rows_per_page = 20;
@@ -22,7 +22,11 @@ export function Reservations(): ReactNode {
     `/api/box-office/reservations?limit=${rows_per_page}`,
     poll_ms,
   );
-  const sales = rowsIn(list);
+  // The nights of a renewal are paid together, so they share a row.
+  const sales = rowsIn(list).filter(
+    ({ season }, i, all) =>
+      !season || all.findIndex((each) => season.orderIds.includes(each.orderId)) === i,
+  );
   return (
     <Section title={t`Reservations`}>
       {!list.data && <Loading query={list} />}
@@ -46,12 +50,15 @@ export function Reservations(): ReactNode {
               { header: t`Name`, cell: ({ contact }) => <bdi>{contact?.name}</bdi> },
               {
                 header: t`Show`,
-                cell: ({ show }) => (
-                  <>
-                    <bdi>{show?.title}</bdi>
-                    <small>{occasionText(show)}</small>
-                  </>
-                ),
+                cell: (sale) => {
+                  const [what, when] = whatAndWhen(sale);
+                  return (
+                    <>
+                      <bdi>{what}</bdi>
+                      <small>{when}</small>
+                    </>
+                  );
+                },
               },
               { header: t`Pay by`, cell: ({ holdUntil }) => formatDateTime(new Date(holdUntil)) },
               {
@@ -61,7 +68,8 @@ export function Reservations(): ReactNode {
               },
               {
                 header: t`Still due`,
-                cell: ({ total, payLater }) => money(payLater?.due ?? total, currency),
+                cell: ({ total, payLater, season }) =>
+                  money(season?.total ?? payLater?.due ?? total, currency),
                 isNumber: true,
               },
             ]}

@@ -7,7 +7,7 @@ import { CommandForm, type Question } from '@/components/CommandForm';
 import { Field } from '@/components/Field';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
-import { money, ticketNumber } from '@/lib/format';
+import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
@@ -16,6 +16,7 @@ import { type RefundRequest, refundSale, relistTickets, voidTickets } from './ap
 import { endsAllTickets, isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
 import css from './sales.module.css';
 import { useSaleCommand } from './useSaleCommand';
+import { useTicketChoice } from './useTicketChoice';
 
 interface Props {
   sale: Sale;
@@ -64,7 +65,8 @@ export function SaleActions(props: Props): ReactNode {
 }
 
 /** Where the money of a refund comes from, if that is not the seller's share at the gateway. */
-function RefundSource({ sale, operatorToken }: Props): ReactNode {
+export function RefundSource({ sale, operatorToken }: Props): ReactNode {
+  if (sale.basketId) return <p className={css.meta}>{t`The money goes back the way it came, and to gift cards first. What the box office took is then shown as owed.`}</p>;
   if (sale.boxOffice && sale.total > 0) return <Notice tone="wait">{t`Pay the money back at the counter. The shop only records the refund, and sends no money.`}</Notice>;
   return operatorToken && sale.payout && <p className={css.meta}>{t`If the seller’s money does not cover it, the shop pays and the seller owes it.`}</p>;
 }
@@ -76,23 +78,6 @@ function useRefund({ sale, operatorToken }: Props): (request: RefundRequest) => 
       const refund = await refundSale(sale, request, operatorToken);
       announce(isNotCovered(refund) ? t`The refund was not made: your money does not cover it` : sale.boxOffice ? t`The refund is recorded.` : t`The refund has been requested.`);
     });
-}
-
-/** Lets the user choose among several tickets. At first the valid ones are chosen, or all if none is valid. */
-function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode } {
-  const currency = useCurrency();
-  const [ids, setIds] = useState(() => (tickets.some(isValid) ? tickets.filter(isValid) : tickets).map(({ ticketId }) => ticketId));
-  const choice = tickets.length > 1 && (
-    <div>
-      {tickets.map(({ ticketId, title, price, voidReason }) => (
-        <label key={ticketId} className={css.choice}>
-          <input type="checkbox" checked={ids.includes(ticketId)} onChange={({ target }) => setIds(target.checked ? [...ids, ticketId] : ids.filter((id) => id !== ticketId))} />
-          <span dir="auto">{[title, money(price, currency), ticketNumber(ticketId), voidReason && t`voided`].filter(Boolean).join(' · ')}</span>
-        </label>
-      ))}
-    </div>
-  );
-  return { chosen: tickets.filter(({ ticketId }) => ids.includes(ticketId)), choice };
 }
 
 /** With `only`, it offers no choice of tickets. */

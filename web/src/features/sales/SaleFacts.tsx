@@ -49,6 +49,7 @@ export function SaleFacts({ sale, hasLinks }: { sale: Sale; hasLinks: boolean })
   const facts: Fact[] = [
     [t`Extras`, [...new Set(kept.map(({ name }) => name))].map(extraText).join(', ')],
     [t`Box office`, boxOffice && paymentNames()[boxOffice]],
+    [t`Gift card code`, sale.giftCard?.code],
     [t`Promo code`, code],
     [t`Discount`, discount && money(discount, currency)],
     [t`Included booking fee`, bookingFee && money(bookingFee, currency)],

@@ -9,13 +9,22 @@ import { formatDateTime, money } from '@/lib/format';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
-import { Amounts } from './Amounts';
+import { Amounts, PaidAmounts } from './Amounts';
 import { PayBack } from './PayBack';
-import { isDisputed, isNotCovered, isValid, refundOf, unrefundedTickets } from './refundable';
+import {
+  isDisputed,
+  isNotCovered,
+  isOwedAtCounter,
+  isValid,
+  refundOf,
+  takesPayback,
+  unrefundedTickets,
+} from './refundable';
 import { Reservation } from './Reservation';
 import { SaleActions, TicketRefund } from './SaleActions';
 import { SaleFacts } from './SaleFacts';
 import { RefusalListener } from './useSaleCommand';
+import { BasketRefund, GiftCardRefund } from './ValueRefunds';
 
 export function useMayRefund(sale: Sale, operatorToken: string | undefined): boolean {
   const { may } = useSeller();
@@ -37,13 +46,13 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
   const { decimals } = useCurrency();
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
-  const isOwedAtCounter =
-    (sale.boxOffice !== undefined || Boolean(sale.payLater?.receipts.length)) && owed > 0;
+  const isOwed = isOwedAtCounter(sale);
+  const Actions = sale.basket ? BasketRefund : sale.giftCard ? GiftCardRefund : SaleActions;
   const mayRecord = useSeller().may('counter') && operatorToken === undefined;
   const mayRefund = useMayRefund(sale, operatorToken);
   // PayBack refunds the rest of the sale, so it is offered only if that is exactly the debt.
   const isAllOwed =
-    isOwedAtCounter && !sale.payLater && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
+    isOwed && !takesPayback(sale) && refundOf(sale, unrefundedTickets(sale), decimals) === owed;
   // A new refund, a dispute, a lost ticket or a move closes the forms.
   const stage = [
     sale.refunds.length,
@@ -56,7 +65,9 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
   const ticket = unrefundedTickets(sale).find(({ ticketId }) => ticketId === refunding?.ticketId);
   return (
     <>
-      {isPaid ? (
+      {isPaid && (sale.basket ?? sale.giftCard) ? (
+        <PaidAmounts sale={sale} />
+      ) : isPaid ? (
         <Amounts
           amounts={{
             sales: total,
@@ -78,14 +89,14 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
       <SaleFacts sale={sale} hasLinks={operatorToken === undefined} />
       <Proceeds sale={sale} />
       {/* The shop sends no money for the box office, so PayBack explains that debt. */}
-      <SaleStatus sale={isOwedAtCounter ? { ...sale, owed: 0 } : sale} />
+      <SaleStatus sale={isOwed ? { ...sale, owed: 0 } : sale} />
       <RefusalListener value={(error) => setRefusal({ error, stage })}>
         {sale.payLater && <Reservation sale={sale} terms={sale.payLater} mayRecord={mayRecord} />}
-        {isOwedAtCounter && sale.orderStatus !== 'created' && (
+        {isOwed && sale.orderStatus !== 'created' && (
           <PayBack
             key={`owed ${stage}`}
             sale={sale}
-            mayRecord={mayRecord && (isAllOwed || sale.payLater !== undefined)}
+            mayRecord={mayRecord && (isAllOwed || takesPayback(sale))}
           />
         )}
         {isNotCovered(sale.refunds.at(-1)) && (
@@ -103,8 +114,8 @@ export function SaleMoney({ sale, operatorToken, refunding }: Props): ReactNode 
               : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
           </Notice>
         )}
-        {isPaid && mayRefund && !isAllOwed && !(sale.payLater && isOwedAtCounter) && (
-          <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />
+        {isPaid && mayRefund && !isAllOwed && !(takesPayback(sale) && isOwed) && (
+          <Actions key={stage} sale={sale} operatorToken={operatorToken} />
         )}
         {refunding && ticket && (
           <Dialog

@@ -32,3 +32,9 @@ export function refundOf(sale: Sale, tickets: Item[], decimals: number): number 
 export function endsAllTickets(sale: Sale, amount: number, decimals: number): boolean {
   return sale.endsWithLastRefund === true && Number((sumOf(standingRefunds(sale)) + amount).toFixed(decimals)) >= sale.total;
 }
+
+/** The shop sends no money for the box office, so staff pay this back themselves. */
+export const isOwedAtCounter = ({ boxOffice, payLater, owed }: Sale): boolean => (boxOffice !== undefined || Boolean(payLater?.receipts.length)) && owed > 0;
+
+/** Whether staff can pay the debt without refunding the rest of the sale. */
+export const takesPayback = ({ payLater, basket, contributions = [] }: Sale): boolean => payLater !== undefined || basket !== undefined || contributions.length > 0;

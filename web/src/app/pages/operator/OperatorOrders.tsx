@@ -1,6 +1,6 @@
 // Every seller's orders, in the table and on the page that sellers use.
 import { type ReactNode, useState } from 'react';
-import { Loading, NextPage } from '@/components/Loading';
+import { NextPage } from '@/components/Loading';
 import css from '@/components/office.module.css';
 import { Select } from '@/components/Select';
 import { useAdminList } from '@/features/moderation/useAdmin';
@@ -8,7 +8,7 @@ import { rowsIn, type Schemas } from '@/lib/office';
 import { operatorsOrderPage, useLocation } from '@/lib/router';
 import { useConfig } from '@/lib/session';
 import type { Desk } from '../organiser/orders/desk';
-import { OrderDetails, usePeople } from '../organiser/orders/OrderDetails';
+import { OrderDetails } from '../organiser/orders/OrderDetails';
 import { OrderTable, ReasonField } from '../organiser/orders/OrderTable';
 
 const organisations_per_page = 100;
@@ -35,16 +35,18 @@ export function OperatorOrders({ token }: { token: string }): ReactNode {
 }
 
 function OneOrder({ desk, id }: { desk: Desk; id: string }): ReactNode {
-  const query = usePeople(desk, id);
-  if (!query.data) return <Loading query={query} />;
   return (
-    <>
-      <h2>{`Order ${query.data.order.orderNumber}`}</h2>
-      <OrderDetails desk={desk} people={query.data} />
-      <div className={css.narrow}>
-        <ReasonField desk={desk} />
-      </div>
-    </>
+    <OrderDetails desk={desk} orderId={id}>
+      {(details, { name }) => (
+        <>
+          <h2>{name}</h2>
+          {details}
+          <div className={css.narrow}>
+            <ReasonField desk={desk} />
+          </div>
+        </>
+      )}
+    </OrderDetails>
   );
 }
 

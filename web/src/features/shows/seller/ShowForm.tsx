@@ -50,6 +50,8 @@ const fieldLabels = () => ({
   resaleCapPercent: t`Resale cap`,
   returnHoursBefore: t`Returns close`,
   returnFee: t`Return fee`,
+  exchangeHoursBefore: t`Exchanges close`,
+  exchangeFee: t`Exchange fee`,
   resaleFee: t`Resale fee`,
   payLaterDays: t`Time to pay later`,
   payLaterPlaces: t`Limit on paying later`,
@@ -73,6 +75,8 @@ const fieldHints = () => ({
   resaleCapPercent: t`Percent of the original price. Empty: no cap. 0 forbids resale.`,
   returnHoursBefore: t`Hours before the start. Empty: buyers cannot return paid tickets themselves.`,
   returnFee: t`What you keep of each returned ticket. Empty: nothing.`,
+  exchangeHoursBefore: t`Hours before the start. Empty: only the box office exchanges tickets.`,
+  exchangeFee: t`What you keep of each exchanged ticket. Empty: nothing.`,
   resaleFee: t`What you keep of the reseller’s refund. Empty: nothing.`,
   payLaterDays: t`Days. Empty: online buyers pay at once.`,
   payLaterPlaces: t`How many tickets online buyers may have reserved at a time.`,
@@ -83,7 +87,7 @@ type Name = keyof ReturnType<typeof fieldLabels>;
 type Edits = Partial<Record<Name, string>> & PricingEdits & { categories?: CategoryDraft[]; extras?: ExtraDraft[]; questions?: Question[]; dates?: string[]; needsAccount?: boolean };
 
 const minute_fields = ['doorsMinutesBefore', 'durationMinutes', 'saleClosesMinutesBefore'] as const;
-const amount_fields = ['returnFee', 'resaleFee', 'addressAbove'] as const;
+const amount_fields = ['returnFee', 'exchangeFee', 'resaleFee', 'addressAbove'] as const;
 
 const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
   inOwnOrder(show.categories).map(({ name, price, capacity, sharesWith = '', hidden = false, seats }) => ({
@@ -112,7 +116,7 @@ function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): obj
 
 export type ShowFormPart = 'details' | 'rules' | 'prices' | 'extras';
 
-const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent', 'returnHoursBefore', 'payLaterDays', 'payLaterPlaces', ...amount_fields];
+const rule_fields: readonly string[] = ['saleOpensAt', 'saleClosesAt', 'saleClosesMinutesBefore', 'limitPerBuyer', 'waitingRoom', 'offerMinutes', 'resaleCapPercent', 'returnHoursBefore', 'exchangeHoursBefore', 'payLaterDays', 'payLaterPlaces', ...amount_fields];
 
 /** Without `part`, it has all fields but the extras and questions. */
 export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; part?: ShowFormPart; onUnsaved?: OnUnsaved }) {
@@ -191,6 +195,8 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
         {field('resaleCapPercent', { inputMode: 'numeric' })}
         {field('returnHoursBefore', { inputMode: 'numeric' })}
         {amount('returnFee')}
+        {field('exchangeHoursBefore', { inputMode: 'numeric' })}
+        {amount('exchangeFee')}
         {(!connect || show?.resaleFee !== undefined) && amount('resaleFee')}
         {(!connect || show?.payLaterDays !== undefined) && field('payLaterDays', { inputMode: 'numeric' })}
         {valueOf('payLaterDays') && field('payLaterPlaces', { inputMode: 'numeric' })}

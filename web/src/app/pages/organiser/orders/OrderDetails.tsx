@@ -9,25 +9,31 @@ import { SaleAnswers } from '@/components/SaleAnswers';
 import { OrderMail } from '@/features/audience/OrderMail';
 import { PrintTickets } from '@/features/boxOffice/Sold';
 import { useStaffSale } from '@/features/sales/api';
-import { isDisputed, isValid, unrefundedTickets } from '@/features/sales/refundable';
+import { nameOf } from '@/features/sales/names';
+import { isDisputed, unrefundedTickets } from '@/features/sales/refundable';
 import { SaleMoney, useMayRefund } from '@/features/sales/SaleMoney';
 import { send } from '@/lib/api';
-import { formatDateTime } from '@/lib/format';
+import { formatDateTime, isolated } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { occasionText } from '@/lib/occasion';
 import { Link } from '@/lib/router';
 import type { Sale } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
-import { MoveSeats } from '../seats/MoveSeats';
 import { useSeatTitles } from '../seats/useSeatTitles';
 import type { Desk, People } from './desk';
+import { Exchange } from './Exchange';
 import { OrderBuyer } from './OrderBuyer';
 import { StandingBadge } from './OrderRows';
 import { OrderTickets } from './OrderTickets';
 import css from './orders.module.css';
+import { OwedBehind } from './OwedBehind';
+import { PayByBasket } from './PayByBasket';
+import { Related } from './Related';
+import { TicketChanges } from './TicketChanges';
+import { ValueDetails } from './ValueDetails';
 
 /** The operator's read enters the audit log, so it is repeated only after a change. */
-export function usePeople(desk: Desk, orderId: string): UseQueryResult<People> {
+function usePeople(desk: Desk, orderId: string, enabled = true): UseQueryResult<People> {
   return useQuery({
     queryKey: [...keys.order(orderId), 'people', desk.api],
     queryFn: async ({ signal }) =>
@@ -38,6 +44,7 @@ export function usePeople(desk: Desk, orderId: string): UseQueryResult<People> {
           signal,
         })
       ).data,
+    enabled,
     staleTime: Infinity,
     gcTime: 0,
   });
@@ -45,21 +52,47 @@ export function usePeople(desk: Desk, orderId: string): UseQueryResult<People> {
 
 interface Props {
   desk: Desk;
+  orderId: string;
+  /** Puts the details on a page, once the order's name and seller are known. */
+  children: (details: ReactNode, about: { name: string; sellerId: string }) => ReactNode;
+}
+
+/** A basket or a gift card has the same address as any other order. */
+export function OrderDetails({ desk, orderId, children }: Props): ReactNode {
+  const query = useStaffSale(orderId, desk.operator?.token);
+  const sale = query.data;
+  const isValue = (sale?.basket ?? sale?.giftCard) !== undefined;
+  const people = usePeople(desk, orderId, sale !== undefined && !isValue);
+  if (!sale) return <Loading query={query} />;
+  const name = nameOf(sale);
+  if (isValue)
+    return children(<ValueDetails desk={desk} sale={sale} />, {
+      name,
+      sellerId: sale.sellerId ?? '',
+    });
+  if (!people.data) return <Loading query={people} />;
+  return children(<Details desk={desk} people={people.data} loaded={sale} />, {
+    name,
+    sellerId: people.data.sellerId,
+  });
+}
+
+function Details({
+  desk,
+  people,
+  loaded,
+}: {
+  desk: Desk;
   people: People;
-}
-
-export function OrderDetails(props: Props): ReactNode {
-  const query = useStaffSale(props.people.order.orderId, props.desk.operator?.token);
-  return query.data ? <Details {...props} loaded={query.data} /> : <Loading query={query} />;
-}
-
-function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode {
+  loaded: Sale;
+}): ReactNode {
   const { order, sellerId } = people;
   const { operator } = desk;
   const sale = useSeatTitles(loaded, order.tickets);
   const isAtCounter = useSeller().may('counter') && !operator;
   const mayRefund = useMayRefund(sale, operator?.token);
   const [refunding, setRefunding] = useState<string>();
+  const [isExchanging, setExchanging] = useState(false);
   // The sale is polled. When it has changed, the standing and the holders may have too.
   const { refetch } = usePeople(desk, order.orderId);
   const seen = useRef(loaded);
@@ -73,6 +106,8 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
     mayRefund && sale.orderStatus === 'complete' && !isDisputed(sale) && sale.items.length > 1
       ? unrefundedTickets(sale)
       : [];
+  if (isExchanging && sale.showId)
+    return <Exchange sale={sale} oldShowId={sale.showId} onClose={() => setExchanging(false)} />;
   return (
     <>
       <div className={css.summary}>
@@ -84,6 +119,7 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
         </p>
         <p className={office.row}>
           <StandingBadge order={order} />
+          {sale.season && <span>{t`Season: ${{ name: isolated(sale.season.name) }}`}</span>}
           <span className="soft">{t`Ordered ${{ time: formatDateTime(new Date(order.createdAt)) }}`}</span>
           {order.showId && knowsBuyer && (
             <Link to={desk.table({ show: order.showId })}>{t`All orders of this show`}</Link>
@@ -108,10 +144,16 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
               refundable={refundable}
               onRefund={({ ticketId }) => setRefunding(ticketId)}
             />
-            {isAtCounter && knowsBuyer && sale.showId && sale.items.some(isValid) && (
-              <MoveSeats sale={sale} showId={sale.showId} />
+            {isAtCounter && knowsBuyer && sale.showId && (
+              <TicketChanges
+                sale={sale}
+                showId={sale.showId}
+                isResale={Boolean(order.resale)}
+                onExchange={() => setExchanging(true)}
+              />
             )}
           </Section>
+          {isAtCounter && <PayByBasket sale={sale} />}
           <Section title={t`Money`}>
             <div className={office.card}>
               <SaleMoney
@@ -123,8 +165,10 @@ function Details({ desk, people, loaded }: Props & { loaded: Sale }): ReactNode 
                     : undefined
                 }
               />
+              {isAtCounter && <OwedBehind sale={sale} />}
             </div>
           </Section>
+          <Related desk={desk} sale={sale} />
         </div>
         <div>
           {(knowsBuyer || sale.contact) && (

@@ -50,7 +50,9 @@ export function OrderTickets({
     ];
     return (
       <>
-        {names[item.toReseller && !isValid(item) ? 'relisted' : item.status]}
+        {item.exchanged
+          ? t`Exchanged or returned`
+          : names[item.toReseller && !isValid(item) ? 'relisted' : item.status]}
         <small>
           <bdi>{notes.filter(Boolean).join(' · ')}</bdi>
         </small>

@@ -1,4 +1,4 @@
-// One customer's tickets at the box office: quantities and chosen seats, joined to the checkout.
+// One customer's tickets at the box office: quantities and chosen seats, followed by a checkout.
 import { plural, t } from '@lingui/core/macro';
 import { type ReactNode, useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -6,8 +6,8 @@ import { Check } from '@/components/Check';
 import { outcomeProps } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { Select } from '@/components/Select';
-import { type Basket, Checkout } from '@/features/boxOffice/Checkout';
-import { useCode } from '@/features/boxOffice/useCode';
+import type { Selection } from '@/features/boxOffice/Checkout';
+import { type TypedCode, useCode } from '@/features/boxOffice/useCode';
 import { hasPlaces, isSameName, type Show, type ShowCategory } from '@/features/shows/api';
 import { exchangeFor, withCount } from '@/features/shows/bestAvailable';
 import { ExtraList } from '@/features/shows/ExtraList';
@@ -20,10 +20,9 @@ import { priceToPay, totalOf } from '@/features/shows/prices';
 import { announce } from '@/lib/announce';
 import { ticketsIn } from '@/lib/answers';
 import { type Currency, money } from '@/lib/format';
-import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { SeatPicker } from './SeatPicker';
-import { useSeats } from './useSeats';
+import { type Seats, useSeats } from './useSeats';
 
 const order_tickets_max = 100;
 
@@ -37,36 +36,48 @@ interface Cart {
 
 const quotaOf = (category: ShowCategory | undefined): string | undefined => category?.sharesWith ?? category?.name;
 
-function basketOf(show: Show, cart: Cart, hall: Hall | undefined, withCode: (category: ShowCategory) => ShowCategory, currency: Currency): Basket {
-  const basket: Basket = { items: [], tickets: [], extras: wantedExtras(show.extras ?? [], cart.extras, currency), count: 0, total: 0 };
+function selectionOf(show: Show, cart: Cart, hall: Hall | undefined, withCode: (category: ShowCategory) => ShowCategory, currency: Currency): Selection {
+  const selection: Selection = { items: [], tickets: [], extras: wantedExtras(show.extras ?? [], cart.extras, currency), count: 0, total: 0 };
   const lines = extraLines(show.extras?.map(withCode) ?? [], cart.extras, currency);
   for (const each of show.categories) {
     const category = each.name;
     const quantity = cart.quantities.get(category) ?? 0;
     const ticketIds = hall ? cart.places.filter((place) => place.category === category).map(({ seat }) => ticketIdOf(hall, seat)) : [];
-    if (ticketIds.length > 0) basket.items.push({ category, ticketIds });
-    if (quantity > 0) basket.items.push({ category, quantity, together: cart.together });
-    basket.count += quantity + ticketIds.length;
+    if (ticketIds.length > 0) selection.items.push({ category, ticketIds });
+    if (quantity > 0) selection.items.push({ category, quantity, together: cart.together });
+    selection.count += quantity + ticketIds.length;
     lines.push([withCode(each), quantity + ticketIds.length]);
   }
   const seatNames = new Map(cart.places.map(({ seat }) => [hall && ticketIdOf(hall, seat), nameWithKind(seat)]));
-  return { ...basket, tickets: ticketsIn(basket.items, (id) => seatNames.get(id) ?? ''), total: totalOf(show, lines, currency) };
+  return { ...selection, tickets: ticketsIn(selection.items, (id) => seatNames.get(id) ?? ''), total: totalOf(show, lines, currency) };
 }
 
-export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => void }): ReactNode {
-  const currency = useCurrency();
-  const seats = useSeats(show);
+export function ShowCounter({ show, children }: { show: Show; children: (selection: Selection, code: TypedCode) => ReactNode }): ReactNode {
   const code = useCode(show.id);
+  return <Counter show={show} seats={useSeats(show)} applied={code.applied} checkout={(selection) => children(selection, code)} />;
+}
+
+interface Props {
+  show: Show;
+  seats: Seats;
+  /** The show with the prices of a promo code. */
+  applied?: Show;
+  checkout: (selection: Selection) => ReactNode;
+}
+
+export function Counter({ show, seats, applied, checkout }: Props): ReactNode {
+  const currency = useCurrency();
   const [cart, setCart] = useState<Cart>({ quantities: new Map(), places: [], together: true, extras: {} });
   const chosen = useMemo(() => cart.places.map(({ seat }) => seat), [cart.places]);
-  const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? ''));
-  const withCode = (category: ShowCategory): ShowCategory => [...(code.applied?.categories ?? []), ...(code.applied?.extras ?? [])].find((each) => each.name === category.name && each.codePrice !== undefined) ?? category;
+  // A season may offer only a reduced price for the seats of a category.
+  const named = (name: string | undefined): ShowCategory | undefined => show.categories.find((each) => isSameName(each.name, name ?? '')) ?? show.categories.find((each) => each.sharesWith === name);
+  const withCode = (category: ShowCategory): ShowCategory => [...(applied?.categories ?? []), ...(applied?.extras ?? [])].find((each) => each.name === category.name && each.codePrice !== undefined) ?? category;
   const priced = (category: ShowCategory | undefined): string => (category ? `${category.name} · ${money(priceToPay(withCode(category)), currency)}` : '');
   // A seat that somebody else has taken stays in the list, but is neither counted nor sold.
   const requested = useRequestedSeats(`counter:${show.id}`, seats.hall);
   const wanted = cart.places.filter(({ seat }) => requested.has(seat.index) || seats.stateOf(seat) !== 'taken');
-  const basket = basketOf(show, { ...cart, places: wanted }, seats.hall, withCode, currency);
-  const room = order_tickets_max - basket.count;
+  const selection = selectionOf(show, { ...cart, places: wanted }, seats.hall, withCode, currency);
+  const room = order_tickets_max - selection.count;
   const add = (seat: Seat): void => {
     const own = named(seats.hall?.categories[seat.category]);
     const seated = show.categories.filter((each) => each.seats);
@@ -135,7 +146,7 @@ export function Counter({ show, onSold }: { show: Show; onSold: (sale: Sale) => 
             {cart.places.map(seatLine)}
           </ul>
         )}
-        <Checkout show={show} basket={basket} code={code} onSold={onSold} />
+        {checkout(selection)}
       </div>
     </div>
   );

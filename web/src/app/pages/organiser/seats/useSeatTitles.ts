@@ -6,8 +6,8 @@ import { indexOf, nameOf, unpack } from '@/features/shows/map/hall';
 import type { Order, Sale } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 
-/** The plan is read only for a ticket that `known` lacks, as after a move. A ticket without a known seat keeps its title. */
-export function useSeatTitles(sale: Sale, known: Order['tickets'] = []): Sale {
+/** The plan is read only for a ticket that `known` lacks, as after a move. */
+export function useSeatNames(sale: Sale, known: Order['tickets'] = []): { title: string | undefined; seatOf: (ticketId: string) => string | undefined } {
   const ticketOf = (ticketId: string) => known.find(({ id }) => id === ticketId);
   const needsPlan = sale.showId !== undefined && sale.items.some(({ ticketId }) => !ticketOf(ticketId));
   const { data: show } = useQuery({ ...showQuery(sale.showId ?? ''), enabled: needsPlan });
@@ -19,7 +19,12 @@ export function useSeatTitles(sale: Sale, known: Order['tickets'] = []): Sale {
     const seat = hall?.places[indexOf(hall, ticketId)];
     return seat && nameOf(seat);
   };
-  const title = sale.show?.title ?? show?.title;
+  return { title: sale.show?.title ?? show?.title, seatOf };
+}
+
+/** A ticket without a known seat keeps its title. */
+export function useSeatTitles(sale: Sale, known: Order['tickets'] = []): Sale {
+  const { title, seatOf } = useSeatNames(sale, known);
   const items = sale.items.map((item) => {
     const seat = seatOf(item.ticketId);
     return title && seat ? { ...item, title: `${title} (${seat})` } : item;
