@@ -23,6 +23,7 @@ const payment = () => import('@/features/orders/PaymentPanel');
 const outcome = () => import('@/features/orders/Outcome');
 const mine = () => import('./pages/mine');
 const account = () => import('./pages/account');
+const giftCards = () => import('./pages/GiftCardPages');
 const notice = () => import('./SessionNotice');
 const selling = () => import('./pages/organiser/selling');
 const manage = () => import('./pages/organiser/ManageShowPage');
@@ -30,6 +31,7 @@ const office = () => import('./pages/organiser/office');
 const orders = () => import('./pages/organiser/orders/OrderPages');
 const door = () => import('./pages/organiser/DoorPage');
 const halls = () => import('./pages/organiser/HallPages');
+const seasons = () => import('./pages/organiser/seasons/SeasonPages');
 const production = () => import('./pages/organiser/ManageProductionPage');
 
 const ListPage = early(list, 'ListPage');
@@ -43,8 +45,8 @@ const routes: Route[] = [
   ['/tickets/:id', 'buyer', later(ticket, 'TicketPage')],
   ['/tickets/:id/edit', 'organiser', later(selling, 'EditTicketPage')],
   ['/my-tickets', 'buyer', later(mine, 'MyTicketsPage'), { rank: 3, label: msg`My tickets`, icon: OrdersIcon, only: 'users' }],
-  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 6, label: msg`Listings`, group: groups.selling }],
-  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 9, label: msg`Sales and payouts`, group: groups.money, needs: 'manage' }],
+  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 7, label: msg`Listings`, group: groups.selling }],
+  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 11, label: msg`Sales and payouts`, group: groups.money, needs: 'manage' }],
   ['/wallet', 'buyer', later(() => import('./pages/WalletPage'), 'WalletPage')],
   ['/door', 'organiser', later(door, 'DoorPage'), { rank: 4, label: msg`Check-in`, group: groups.venue, needs: 'admit' }],
   ['/orders', 'buyer', later(mine, 'MyOrdersPage')],
@@ -66,10 +68,10 @@ const routes: Route[] = [
   ['/productions/:id', 'buyer', early(() => import('./pages/ProductionPage'), 'ProductionPage')],
   ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
   ['/box-office', 'organiser', later(office, 'BoxOfficePage'), { rank: 3, label: msg`Box office`, group: groups.venue, needs: 'counter' }],
-  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 7, label: msg`Promo codes`, group: groups.selling, needs: 'edit' }],
-  ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 8, label: msg`Audience`, group: groups.selling, needs: 'sales' }],
-  ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 10, label: msg`Invoices`, group: groups.money, needs: 'manage' }],
-  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 11, label: msg`Organisation`, group: groups.settings }],
+  ['/codes', 'organiser', later(office, 'CodesPage'), { rank: 8, label: msg`Promo codes`, group: groups.selling, needs: 'edit' }],
+  ['/audience', 'organiser', later(office, 'AudiencePage'), { rank: 10, label: msg`Audience`, group: groups.selling, needs: 'sales' }],
+  ['/invoices', 'organiser', later(office, 'InvoicesPage'), { rank: 12, label: msg`Invoices`, group: groups.money, needs: 'manage' }],
+  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 13, label: msg`Organisation`, group: groups.settings }],
   ['/join', 'organiser', later(() => import('./pages/organiser/JoinPage'), 'JoinPage')],
   ['/gift', 'buyer', later(() => import('./pages/GiftPage'), 'GiftPage')],
   ['/auth/address', 'buyer', later(account, 'AddressPage')],
@@ -81,9 +83,16 @@ const routes: Route[] = [
   ['/office/orders/:id', 'organiser', later(orders, 'StaffOrderPage')],
   ['/door/guests', 'organiser', later(door, 'GuestListPage')],
   ['/auth/link', 'buyer', later(account, 'LinkPage')],
-  ['/halls', 'organiser', later(halls, 'HallsPage'), { rank: 12, label: msg`Halls`, group: groups.settings, needs: 'edit' }],
+  ['/halls', 'organiser', later(halls, 'HallsPage'), { rank: 14, label: msg`Halls`, group: groups.settings, needs: 'edit' }],
   ['/halls/:id', 'organiser', later(halls, 'HallPage')],
-  ['/website', 'organiser', later(() => import('./pages/organiser/WebsitePage'), 'WebsitePage'), { rank: 13, label: msg`Your website`, group: groups.settings, needs: 'edit' }],
+  ['/website', 'organiser', later(() => import('./pages/organiser/WebsitePage'), 'WebsitePage'), { rank: 15, label: msg`Your website`, group: groups.settings, needs: 'edit' }],
+  ['/basket', 'buyer', later(() => import('./pages/BasketPage'), 'BasketPage')],
+  ['/gift-cards', 'buyer', later(giftCards, 'GiftCardsPage')],
+  ['/sellers/:id/gift-cards', 'buyer', later(giftCards, 'BuyGiftCardPage')],
+  ['/sellers/:seller/seasons/:id', 'buyer', later(() => import('./pages/SeasonPage'), 'SeasonPage')],
+  ['/office/seasons', 'organiser', later(seasons, 'SeasonsPage'), { rank: 6, label: msg`Seasons`, group: groups.selling, needs: 'edit' }],
+  ['/office/seasons/:id', 'organiser', later(seasons, 'SeasonPage')],
+  ['/office/gift-cards', 'organiser', later(() => import('./pages/organiser/GiftCardsPage'), 'GiftCardsPage'), { rank: 9, label: msg`Gift cards`, group: groups.selling, needs: 'sales' }],
 ];
 
 export function App({ client }: { client: QueryClient }) {

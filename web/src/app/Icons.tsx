@@ -19,6 +19,11 @@ export const OrdersIcon = () => (
     <path d="M6 3h12v18l-3-2-3 2-3-2-3 2zM9.5 8h5M9.5 12h5" />
   </Icon>
 );
+export const BasketIcon = () => (
+  <Icon>
+    <path d="M3 9.5h18l-2 10H5zM8 9.5l3-5M16 9.5l-3-5M9.5 13v3M14.5 13v3" />
+  </Icon>
+);
 export const SellingIcon = () => (
   <Icon>
     <path d="M12.5 3.5H20v7.5l-9 9-7.5-7.5zM16 8h.01" />

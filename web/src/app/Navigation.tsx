@@ -2,10 +2,11 @@
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
+import { isOpen, useBasket } from '@/lib/basket';
 import { useVenues } from '@/lib/organisations';
 import { Link, useLocation } from '@/lib/router';
 import { useConfig, useCurrentUser } from '@/lib/session';
-import { SellingIcon } from './Icons';
+import { BasketIcon, SellingIcon } from './Icons';
 import { isAt, placesIn, type Route } from './routes';
 import css from './Shell.module.css';
 
@@ -20,6 +21,18 @@ function Places({ routes }: { routes: Route[] }) {
         <span>{typeof label === 'string' ? label : i18n._(label)}</span>
       </Link>
     ));
+}
+
+function BasketLink(): ReactNode {
+  const { path } = useLocation();
+  const count = useBasket().filter(isOpen).length;
+  if (count === 0) return null;
+  return (
+    <Link to="/basket" aria-current={path === '/basket' ? 'page' : undefined}>
+      <BasketIcon />
+      <span>{t`Basket (${count})`}</span>
+    </Link>
+  );
 }
 
 function OfficeLink({ to, label }: { to: string; label: string }): ReactNode {
@@ -41,6 +54,7 @@ export function BuyerNavigation({ routes }: { routes: Route[] }) {
   return (
     <nav className={css.nav} aria-label={t`Main`}>
       <Places routes={routes} />
+      <BasketLink />
       {useConfig().singleVenue ? <StaffLink to={office} /> : <OfficeLink to={office} label={t`Sell`} />}
     </nav>
   );

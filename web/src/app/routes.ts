@@ -35,7 +35,7 @@ export function resolve(routes: Route[], path: string): { area: Area; Page: Page
 /** Whether the location is this place or a page below it. */
 export function isAt(href: string, { path, search }: { path: string; search: URLSearchParams }): boolean {
   const { pathname, searchParams } = new URL(href, window.location.origin);
-  const parent = path.replace(/^(\/office\/orders|\/door|\/halls)\/.*/, '$1');
+  const parent = path.replace(/^(\/office\/orders|\/office\/seasons|\/door|\/halls)\/.*/, '$1');
   return pathname === parent && searchParams.get('tab') === search.get('tab');
 }
 

@@ -7,6 +7,7 @@ import { LiveDot } from '@/components/LiveDot';
 import { Empty, Page, PageHead, Section } from '@/components/Page';
 import { showListQuery } from '@/features/shows/cards';
 import { Period } from '@/features/shows/Period';
+import { MoreOffers } from '@/features/shows/seasons/MoreOffers';
 import { isEmpty, Posters } from '@/features/shows/ShowList';
 import { ticketListQuery } from '@/features/tickets/api';
 import { ListToolbar, SortChoice, sortNames } from '@/features/tickets/ListToolbar';
@@ -59,6 +60,7 @@ export function ListPage() {
         {hasShows ? <Period from={from} to={to} onChange={change} /> : sorts}
       </ListToolbar>
       {hasShows && (isEmpty(shows) ? !hasTickets && nothing : <Posters list={shows} />)}
+      {hasShows && !filter && <MoreOffers shows={programme.data?.pages[0]?.data ?? []} />}
       {!hasShows && tickets}
       {hasShows && hasTickets && (
         <Section title={t`Single tickets and resales`} beside={<LiveDot />}>

@@ -23,6 +23,7 @@ export function MyTicketsPage() {
         <Section title={t`Bought`} beside={<Link to="/orders">{t`All my orders`}</Link>}>
           <MyOrders only="complete" />
         </Section>
+        <Link to="/gift-cards">{t`Your gift cards`}</Link>
         {sendsMail && <GuestOrders />}
       </Page>
     </SignedIn>

@@ -1,6 +1,8 @@
 import { t } from '@lingui/core/macro';
+import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode, useState } from 'react';
 import { Page } from '@/components/Page';
+import { orderQuery } from '@/features/orders/api';
 import { GuestOrder } from '@/features/orders/GuestOrder';
 import { OrderView } from '@/features/orders/OrderView';
 import { useSale } from '@/features/orders/useSale';
@@ -11,6 +13,7 @@ import type { Order, Pass } from '@/lib/schema';
 import { SignedIn } from './SignedIn';
 
 const OrderTickets = lazy(async () => ({ default: (await patiently(() => import('@/features/admission/Passes'))).OrderTickets }));
+const GiftCardOrder = lazy(async () => ({ default: (await patiently(() => import('./GiftCardOrder'))).GiftCardOrder }));
 
 const replaced: Record<string, string | undefined> = {};
 
@@ -20,7 +23,7 @@ export function OrderPage({ id }: { id: string }) {
     keepGuestToken(id, token);
   });
   const [isGuest, setGuest] = useState(() => guestToken() !== undefined);
-  const order = <OrderView id={id} codes={(paid, onLoaded) => <NamedTickets order={paid} onLoaded={onLoaded} />} />;
+  const order = <Content id={id} />;
   return isGuest ? (
     <Page title={t`Order`}>
       <GuestOrder id={id} isLinked={isLinked} kept={replaced[id]} setGuest={setGuest}>
@@ -32,6 +35,11 @@ export function OrderPage({ id }: { id: string }) {
       <Page title={t`Order`}>{order}</Page>
     </SignedIn>
   );
+}
+
+function Content({ id }: { id: string }): ReactNode {
+  const order = useQuery(orderQuery(id)).data;
+  return order?.giftCard ? <GiftCardOrder order={order} /> : <OrderView id={id} codes={(paid, onLoaded) => <NamedTickets order={paid} onLoaded={onLoaded} />} />;
 }
 
 function NamedTickets({ order, onLoaded }: { order: Order; onLoaded: (passes: Pass[]) => void }): ReactNode {

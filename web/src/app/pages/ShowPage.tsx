@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { myOrdersQuery } from '@/features/orders/api';
+import { ExchangeNotice } from '@/features/orders/ExchangeNotice';
 import { hasPlaces, type Show } from '@/features/shows/api';
 import { useAvailability } from '@/features/shows/availability';
 import { BuyTickets } from '@/features/shows/BuyTickets';
@@ -10,10 +11,12 @@ import { CodeEntry } from '@/features/shows/code/CodeEntry';
 import { useCode } from '@/features/shows/code/useCode';
 import { isPresale, offersOf } from '@/features/shows/offers';
 import { Resales, useResales } from '@/features/shows/Resales';
+import { MoreOffers } from '@/features/shows/seasons/MoreOffers';
 import { ShowFrame } from '@/features/shows/ShowFrame';
 import { shareCart } from '@/features/shows/useCart';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
+import { type Exchange, useExchange } from '@/lib/exchange';
 import { Link } from '@/lib/router';
 import { useIsOurs } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
@@ -23,9 +26,10 @@ import { earlyPages } from '../later';
 
 export function ShowPage({ id }: { id: string }) {
   const isOurs = useIsOurs();
+  const exchange = useExchange();
   const links = (show: Show) => (
     <>
-      {show.productionId && <Link to={`/productions/${show.productionId}`}>{t`Other dates`}</Link>}
+      {show.productionId && !exchange && <Link to={`/productions/${show.productionId}`}>{t`Other dates`}</Link>}
       <a href={`/api/shows/${id}/calendar.ics`} download>
         {t`Add to calendar`}
       </a>
@@ -34,12 +38,12 @@ export function ShowPage({ id }: { id: string }) {
   );
   return (
     <ShowFrame id={id} isForBuyer links={links}>
-      {(show) => <Sale show={show} />}
+      {(show) => <Sale show={show} exchange={exchange} />}
     </ShowFrame>
   );
 }
 
-function Sale({ show: withoutCode }: { show: Show }) {
+function Sale({ show: withoutCode, exchange }: { show: Show; exchange: Exchange | undefined }) {
   const code = useCode(withoutCode);
   const { show } = code;
   const live = useAvailability(show, 'idle');
@@ -47,15 +51,17 @@ function Sale({ show: withoutCode }: { show: Show }) {
   const isSelling = status === 'on_sale' || status === 'scheduled';
   // The waiting list takes no code, so it has no hidden categories.
   const soldOut = offersOf(show, live).filter((offer) => hasPlaces(offer) && !offer.hidden && offer.left === 0);
-  const resales = useResales(show);
+  const offered = useResales(show);
+  const resales = exchange ? [] : offered; // a resale cannot be had in exchange
   const tickets = (isSelling || status === 'draft') && (
     <>
-      <BuyTickets show={show} resales={resales} />
-      {status === 'on_sale' && <WaitingList showId={show.id} categories={soldOut.map(({ name }) => name)} />}
+      <BuyTickets show={show} resales={resales} exchange={exchange} />
+      {status === 'on_sale' && !exchange && <WaitingList showId={show.id} categories={soldOut.map(({ name }) => name)} />}
     </>
   );
   return (
     <>
+      {exchange && <ExchangeNotice {...exchange} />}
       {status !== 'on_sale' && (
         <Notice tone="wait" title={showStates()[status]}>
           {status === 'scheduled' && show.saleOpensAt
@@ -68,6 +74,8 @@ function Sale({ show: withoutCode }: { show: Show }) {
       {isSelling && <CodeEntry code={code} />}
       {isSelling && show.waitingRoom && !isPresale(show) ? <WaitingRoom showId={show.id} isOnSale={status === 'on_sale'} needsAccount={show.needsAccount} onLinkSent={() => shareCart(show.id)} meanwhile={<BuyTickets show={show} resales={resales} isWaiting />}>{tickets}</WaitingRoom> : tickets}
       {!show.soldOut && <Resales offers={resales} />}
+      {/* A waiting room means a rush, and no season with such a night is sold online. */}
+      {!exchange && !show.waitingRoom && <MoreOffers shows={[show]} night={show.id} />}
     </>
   );
 }

@@ -6,13 +6,13 @@ import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { refundTickets, ReturnForm } from '@/components/ReturnForm';
 import { announce } from '@/lib/announce';
 import { isRefusal, send } from '@/lib/api';
 import { money } from '@/lib/format';
-import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { tidyPrice } from '@/lib/price';
-import type { Pass, Refund } from '@/lib/schema';
+import type { Pass } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './admission.module.css';
 import { GiftForm } from './GiftForm';
@@ -21,14 +21,12 @@ const actionWords = () => ({
   resale: { submit: t`Offer for resale`, about: t`The buyer gets a new code, and yours stops working.` },
   code: { submit: t`Issue a new ticket code`, about: t`Do this if somebody has copied your code. Earlier PDFs and screenshots stop working.` },
   giveBack: { submit: t`Give the ticket back`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
-  return: { submit: t`Return the ticket`, about: t`Your code stops working, and somebody else can have the place. This cannot be undone.` },
 });
 
 const doneMessages = () => ({
   resale: t`The ticket is offered for resale.`,
   code: t`The ticket has a new code.`,
   giveBack: t`The ticket was given back.`,
-  return: t`The ticket was returned. The refund is on its way.`,
 });
 
 const paymentNotes = () => ({
@@ -47,15 +45,29 @@ interface Props {
 
 /** `all` are the tickets that could be given along with this one. */
 export function ActionForm({ action, all, ...props }: Props & { action: Action; all: Pass[] }): ReactNode {
+  if (action === 'return') return <TicketReturn {...props} />;
   return action === 'gift' ? <GiftForm pass={props.pass} all={all} /> : <ChangeForm {...props} action={action} />;
 }
 
-async function giveBack({ orderId, id }: Pass): Promise<void> {
-  const refund = await once<Refund>(`give-back:${orderId}:${id}`, `/api/orders/${orderId}/refunds`, { ticketIds: [id] });
-  if (refund.status === 'failed') throw new Error(t`The refund could not be made, so the ticket stays yours. Please contact the seller.`);
+function TicketReturn({ pass: { id, orderId, showId, returnTerms }, close }: Props): ReactNode {
+  const currency = useCurrency();
+  const { refund = 0, fee = 0 } = returnTerms ?? {};
+  const amount = money(refund, currency);
+  return (
+    <ReturnForm orderId={orderId} showId={showId} ticketIds={[id]} label={t`Return the ticket`} close={close}>
+      {(isGiftCard) => (
+        <>
+          <p>
+            {isGiftCard ? t`You get a gift card of ${amount}.` : t`${amount} goes back to the card that you paid with.`} {fee > 0 && t`The seller keeps a fee of ${{ fee: money(fee, currency) }}.`}
+          </p>
+          <p>{t`Your code stops working, and somebody else can have the place. This cannot be undone.`}</p>
+        </>
+      )}
+    </ReturnForm>
+  );
 }
 
-function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Action, 'gift'> }): ReactNode {
+function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Action, 'gift' | 'return'> }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const [text, setText] = useState('');
@@ -63,7 +75,7 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
   const bodies = { resale: { price: tidyPrice(text, currency) }, code: {} };
   const { mutate, error, isPending } = useMutation({
     mutationFn: async () => {
-      if (action === 'giveBack' || action === 'return') await giveBack(pass);
+      if (action === 'giveBack') await refundTickets(pass.orderId, [pass.id]);
       // Not retried: after a lost response, the reloaded ticket shows what happened.
       else await send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] });
     },
@@ -78,11 +90,6 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
   const input = { value: text, onChange: (event: { target: HTMLInputElement }) => setText(event.target.value) };
   return (
     <Form label={label} error={error} onSubmit={() => mutate()}>
-      {action === 'return' && pass.returnTerms && (
-        <p>
-          {t`${{ amount: money(pass.returnTerms.refund, currency) }} goes back to the card that you paid with.`} {pass.returnTerms.fee > 0 && t`The seller keeps a fee of ${{ fee: money(pass.returnTerms.fee, currency) }}.`}
-        </p>
-      )}
       <p>{words.about}</p>
       <ErrorNotice error={error} fields={['price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
       {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}${pass.resaleFee ? ` ${t`The seller keeps a fee of ${{ fee: money(pass.resaleFee, currency) }}.`}` : ''}`} errors={fieldErrors(error, 'price')} {...input} />}

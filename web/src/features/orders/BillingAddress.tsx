@@ -8,6 +8,7 @@ import controls from '@/components/controls.module.css';
 import { Form } from '@/components/Form';
 import { ErrorNotice } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { guestToken } from '@/lib/guest';
 import { newKey } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import type { Order, Sale } from '@/lib/schema';
@@ -19,14 +20,15 @@ export interface Billing {
   saveTyped: () => Promise<unknown>;
 }
 
-export function BillingAddress({ order, ref }: { order: Order; ref?: Ref<Billing> }): ReactNode {
+/** The orders with the IDs in `others` get the same address. */
+export function BillingAddress({ order, others = [], ref }: { order: Order; others?: string[]; ref?: Ref<Billing> }): ReactNode {
   const client = useQueryClient();
   const sale = useSale(order);
   const [typed, setTyped] = useState<Address>();
   const [isToggledOpen, setOpen] = useState<boolean>();
   const save = useMutation({
     mutationFn: async (body: Address) => {
-      await command<Sale>('PUT', `/api/orders/${order.id}/contact`, { body, idempotencyKey: newKey() });
+      for (const id of [order.id, ...others]) await command<Sale>('PUT', `/api/orders/${id}/contact`, { body, idempotencyKey: newKey(), bearer: guestToken(id) });
       // It changes the order's version, which a payment's key and a cancellation rely on.
       await client.invalidateQueries({ queryKey: keys.order(order.id), exact: true });
     },

@@ -8,6 +8,7 @@ import type { Order } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
 import { isShowTakenDown } from './summary';
+import { useSale } from './useSale';
 import css from './OrderView.module.css';
 
 const seatStates = () => ({ unpaid: '', valid: '', void: t`No longer valid`, relisted: t`Refunded`, resold: t`Resold` });
@@ -15,6 +16,7 @@ const seatStates = () => ({ unpaid: '', valid: '', void: t`No longer valid`, rel
 export function OrderSeats({ order }: { order: Order }): ReactNode {
   const currency = useCurrency();
   const { tickets, extras = [], showId, total = 0, code, discount, bookingFee, taxRate, tax } = order;
+  const sale = useSale(order, order.status === 'complete');
   if (!tickets || !showId) return null;
   const part = (name: string, amount: number | undefined): ReactNode => (
     <div className={css.part}>
@@ -35,7 +37,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
             <li key={id}>
               <span>
                 <bdi>{seat ? seatText({ section, row, seat }) : t`General admission`}</bdi>
-                <small className="soft">{[category, (price === 0 || order.refundStatus !== 'succeeded') && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
+                <small className="soft">{[category, sale?.items.some(({ ticketId, exchanged }) => ticketId === id && exchanged) ? t`Exchanged` : (price === 0 || order.refundStatus !== 'succeeded') && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
               </span>
               {money(price, currency)}
             </li>

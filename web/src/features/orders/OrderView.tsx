@@ -1,12 +1,13 @@
 // One order from hold to ticket: time left, payment, and how it ended.
 import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
-import { lazy, type ReactNode, Suspense, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
 import { outcomeProps } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { Receipt } from '@/components/Receipt';
 import { TicketPaper } from '@/components/TicketPaper';
 import { useAnnounced } from '@/lib/announce';
+import { noteInBasket } from '@/lib/basket';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
@@ -16,7 +17,7 @@ import { orderHistoryQuery, orderQuery } from './api';
 import { reasonText } from './declines';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
-import { hasNoTicketLeft, isFree, lossOf, totalOf, wasLost } from './summary';
+import { hasNoTicketLeft, isFree, isUnpaid, lastAttempt, lastDecline, lossOf, totalOf, wasLost } from './summary';
 import { UnpaidHead } from './UnpaidHead';
 import css from './OrderView.module.css';
 
@@ -70,6 +71,8 @@ const cancellations = () => ({
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
 const PaymentPanel = lazy(async () => ({ default: (await patiently(() => import('./PaymentPanel'))).PaymentPanel }));
+const Exchanges = lazy(async () => ({ default: (await patiently(() => import('./Exchanges'))).Exchanges }));
+const SeasonNights = lazy(async () => ({ default: (await patiently(() => import('./SeasonNights'))).SeasonNights }));
 const Outcome = lazy(async () => ({ default: (await patiently(() => import('./Outcome'))).Outcome }));
 
 export function OrderView({ id, codes }: { id: string; codes?: (order: Order, onLoaded: (passes: Pass[]) => void) => ReactNode }) {
@@ -78,6 +81,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const order = query.data;
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
   useDocumentTitle(order && t`Order: ${{ title: order.ticket.title }}`);
+  useEffect(() => order && noteInBasket(order), [order]);
 
   if (!order) {
     return query.failureReason ? (
@@ -87,7 +91,8 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
     );
   }
   const expired = hasExpired(order, history);
-  const isOpen = order.status === 'created' || order.status === 'awaiting:payment';
+  const isOpen = isUnpaid(order);
+  const ownPasses = passes.filter((pass) => pass.orderId === order.id);
   return (
     <>
       {isOpen ? (
@@ -107,13 +112,15 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
       )}
       <div className={css.split}>
         <div className={css.side}>
-          <Stage order={order} expired={expired} history={history} passes={passes.filter((pass) => pass.orderId === order.id)} />
+          <Stage order={order} expired={expired} history={history} passes={ownPasses} />
           <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order, setPasses)}</Suspense>
+          <Suspense fallback={null}>{order.status === 'complete' && order.showId && <Exchanges order={order} passes={ownPasses} />}</Suspense>
           {!isOpen && <OrderSeats order={order} />}
           <Suspense fallback={null}>{(order.status === 'complete' || (order.paysLater === true && !isOpen) || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
         </div>
         <div className={css.side}>
-          {isOpen && <OrderSeats order={order} />}
+          <Suspense fallback={null}>{order.seasonId && <SeasonNights order={order} />}</Suspense>
+          {isOpen && !order.seasonId && <OrderSeats order={order} />}
           <OrderTrail order={order} history={history} />
         </div>
       </div>
@@ -142,17 +149,14 @@ function outcomeOf(order: Order, expired: boolean): string | null {
   }
 }
 
-const lastAttempt = (history: OrderHistoryEntry[]): OrderHistoryEntry | undefined => history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
-
 function Stage(props: OutcomeProps) {
   const { order, expired, history } = props;
-  const last = lastAttempt(history);
   useAnnounced(outcomeOf(order, expired));
-  if (order.status === 'created' || order.status === 'awaiting:payment') {
+  if (isUnpaid(order)) {
     return (
       <Suspense key="open" fallback={<TicketSkeletons count={1} />}>
         <Panel>
-          <PaymentPanel order={order} declined={last?.event === 'payment_declined' && last.reason ? { reason: last.reason, code: last.code } : null} />
+          <PaymentPanel order={order} declined={lastDecline(history)} />
         </Panel>
       </Suspense>
     );

@@ -6,6 +6,7 @@ import { Notice } from '@/components/Notice';
 import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { hasNoTicketLeft, isFree, isShowTakenDown, lossOf, wasLost } from './summary';
+import { useSale } from './useSale';
 
 const endings = () => ({ by_seller: t`The seller ended the reservation`, by_operator: t`The operator ended the reservation` } as Record<string, string>);
 
@@ -28,7 +29,9 @@ function handoverOf(passes: Pass[]): { title: string; body: string } | null {
 export function Outcome({ order, expired, history, passes }: OutcomeProps): ReactNode {
   const isPaid = order.status === 'complete';
   const isLost = isPaid ? hasNoTicketLeft(order) : order.showCancelled;
-  const change = isLost ? lossOf(order) : isPaid && handoverOf(passes);
+  const items = useSale(order, isPaid)?.items ?? [];
+  const isExchanged = items.length > 0 && items.every(({ exchanged }) => exchanged);
+  const change = isExchanged ? { title: t`Exchanged`, body: t`Your code is no longer valid.` } : isLost ? lossOf(order) : isPaid && handoverOf(passes);
   if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
   if (isPaid) {
     return (

@@ -8,19 +8,33 @@ import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
 import { command } from '@/lib/api';
 import { useRemaining } from '@/lib/clock';
+import { guestToken } from '@/lib/guest';
 import { keys } from '@/lib/keys';
 import type { Order } from '@/lib/schema';
 import { useConfig } from '@/lib/session';
 import css from './OrderView.module.css';
 import { runChallenge } from './stripe';
-import { useSale } from './useSale';
+import { useBasketSale, useSale } from './useSale';
+
+/** The order that is charged, and the guest's token for it. A basket takes the token of its first order. */
+interface Payer {
+  id: string;
+  bearer: string | undefined;
+}
 
 /** Has the server read the payment from the gateway now, without waiting for a webhook or a poll. */
-const sync = (orderId: string, body: object = {}): Promise<unknown> => command('POST', `/api/orders/${orderId}/payment/sync`, { body });
+const sync = ({ id, bearer }: Payer, body: object = {}): Promise<unknown> => command('POST', `/api/orders/${id}/payment/sync`, { body, bearer });
 
-export function PendingPayment({ order, charging, letGo, onLeave }: { order: Order; charging: ReactNode; letGo: ReactNode; onLeave: () => void }): ReactNode {
+/** `onLeave` asks for the card form. It is not needed for a basket, whose end reopens its orders. */
+export function PendingPayment({ order, charging, letGo, onLeave }: { order: Order; charging: ReactNode; letGo?: ReactNode; onLeave?: () => void }): ReactNode {
   const { gateway, stripePublishableKey, orderLifetimeMs } = useConfig();
-  const sale = useSale(order);
+  const client = useQueryClient();
+  const own = useSale(order);
+  const basketId = own?.basketId;
+  const basket = useBasketSale(basketId, order);
+  const sale = basketId ? basket : own;
+  const payer = { id: basketId ?? order.id, bearer: guestToken(order.id) };
+  const endBasket = useMutation({ mutationFn: () => command('DELETE', `/api/orders/${payer.id}`, { bearer: payer.bearer }), onSettled: () => client.invalidateQueries({ queryKey: keys.orders }) });
   const left_ms = useRemaining(order.expiresAt);
   const secret = sale?.payment?.status === 'requires_action' && sale.payment.clientSecret;
   if (!secret) return charging;
@@ -32,21 +46,22 @@ export function PendingPayment({ order, charging, letGo, onLeave }: { order: Ord
         <p className="soft">{t`Your bank asks for 3-D Secure authentication. You can reload this page: the ticket stays reserved, and you pay at most once.`}</p>
       </div>
       {gateway === 'sandbox' ? (
-        <SandboxChallenge orderId={order.id} />
+        <SandboxChallenge payer={payer} />
       ) : (
-        stripePublishableKey && <StripeChallenge key={secret} orderId={order.id} publishableKey={stripePublishableKey} secret={secret} />
+        stripePublishableKey && <StripeChallenge key={secret} payer={payer} publishableKey={stripePublishableKey} secret={secret} />
       )}
-      {left_ms > 0 && <Button wide onClick={onLeave}>{t`Pay another way`}</Button>}
-      {letGo}
+      <ErrorNotice error={endBasket.error} />
+      {left_ms > 0 && <Button wide busy={endBasket.isPending} onClick={basketId ? () => endBasket.mutate() : onLeave}>{t`Pay another way`}</Button>}
+      {!basketId && letGo}
     </div>
   );
 }
 
-function StripeChallenge({ orderId, publishableKey, secret }: { orderId: string; publishableKey: string; secret: string }): ReactNode {
+function StripeChallenge({ payer, publishableKey, secret }: { payer: Payer; publishableKey: string; secret: string }): ReactNode {
   const client = useQueryClient();
   const { mutate, isPending, isError } = useMutation({
     // Sync after an error too: Stripe.js throws if the challenge was answered before a reload.
-    mutationFn: (opens: boolean) => (opens ? runChallenge(publishableKey, secret) : Promise.resolve()).finally(() => sync(orderId)),
+    mutationFn: (opens: boolean) => (opens ? runChallenge(publishableKey, secret) : Promise.resolve()).finally(() => sync(payer)),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   useEffect(() => {
@@ -65,10 +80,10 @@ function StripeChallenge({ orderId, publishableKey, secret }: { orderId: string;
   );
 }
 
-function SandboxChallenge({ orderId }: { orderId: string }): ReactNode {
+function SandboxChallenge({ payer }: { payer: Payer }): ReactNode {
   const client = useQueryClient();
   const answer = useMutation({
-    mutationFn: (challenge: 'pass' | 'fail') => sync(orderId, { challenge }),
+    mutationFn: (challenge: 'pass' | 'fail') => sync(payer, { challenge }),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   const buttons = (['pass', 'fail'] as const).map((choice) => (

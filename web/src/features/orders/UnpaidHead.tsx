@@ -1,36 +1,29 @@
 // The top of an order that is not paid. It must not look like a ticket.
 import { plural, t } from '@lingui/core/macro';
-import { skipToken, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Artwork } from '@/components/Artwork';
 import { posterStockOf, stockOf } from '@/components/seed';
-import { send } from '@/lib/api';
 import { formatSoon, money } from '@/lib/format';
-import { keys } from '@/lib/keys';
-import { occasionText } from '@/lib/occasion';
-import type { Order, Schemas } from '@/lib/schema';
+import { occasionText, seasonText } from '@/lib/occasion';
+import type { Order } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
+import { useShowOf } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { totalOf } from './summary';
 import css from './UnpaidHead.module.css';
+import { useSeasonOf } from './useSale';
 
 const seats_named_max = 4; // the full list follows the payment
 
 export function UnpaidHead({ order }: { order: Order }): ReactNode {
   const { showId, tickets, ticket } = order;
   const currency = useCurrency();
-  const { data: show } = useQuery({
-    queryKey: keys.show(showId ?? ''),
-    queryFn: showId
-      ? async ({ signal }) =>
-          (await send<Schemas['Show']>('GET', `/api/shows/${showId}`, { signal })).data
-      : skipToken,
-    staleTime: Infinity,
-  });
+  const show = useShowOf(showId);
+  const season = useSeasonOf(order);
   const posterId = show?.productionId ?? show?.id;
   const time = formatSoon(new Date(order.expiresAt));
   const seats = tickets?.filter(({ seat }) => seat).map(seatText) ?? [];
-  const total = totalOf(order);
+  const total = season?.total ?? totalOf(order);
   const due =
     order.status !== 'created'
       ? t`Payment is under way`
@@ -54,9 +47,11 @@ export function UnpaidHead({ order }: { order: Order }): ReactNode {
       <div>
         <p className={css.due}>{due}</p>
         <h1 tabIndex={-1} dir="auto">
-          {ticket.title}
+          {order.seasonName ?? ticket.title}
         </h1>
-        {order.show && <p>{occasionText(order.show)}</p>}
+        {order.show && (
+          <p>{season ? seasonText(season.orderIds.length) : occasionText(order.show)}</p>
+        )}
         <p>{`${plural({ count: tickets?.length ?? 1 }, { one: '# ticket', other: '# tickets' })} · ${total === 0 ? t`Free` : money(total, currency)}`}</p>
         {seats.length > 0 && seats.length <= seats_named_max && (
           <p className="soft" dir="auto">

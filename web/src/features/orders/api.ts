@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { command, isStale, send, sendForAll } from '@/lib/api';
 import { learnFromDeadline, serverNow } from '@/lib/clock';
+import { guestToken } from '@/lib/guest';
 import { once, pendingBody } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import type { Order, OrderHistoryEntry, Payment, Ticket } from '@/lib/schema';
@@ -15,7 +16,7 @@ export function orderQuery(id: string) {
   return queryOptions({
     queryKey: keys.order(id),
     queryFn: async ({ signal }) =>
-      learned((await send<Order>('GET', `/api/orders/${id}`, { signal, fresh: true, own: true })).data),
+      learned((await send<Order>('GET', `/api/orders/${id}`, { signal, fresh: true, own: true, bearer: guestToken(id) })).data),
     refetchInterval: ({ state }) => refetch_ms(state.data),
     refetchOnWindowFocus: 'always', // the feed does not tell when the seller moves the buyer to other seats
   });
@@ -65,8 +66,10 @@ export async function placeOrder({ id, version }: Ticket): Promise<Order> {
 const payment = ({ id, version }: Order) => `pay:${id}:${version}`;
 
 /** `card` is a payment method (pm_...), a confirmation token or a card token. */
+export const cardField = (card: string): Record<string, string> => ({ [card.startsWith('pm_') ? 'paymentMethod' : 'token']: card });
+
 export function payOrder(order: Order, card: string, termsVersion?: string): Promise<Payment> {
-  return once<Payment>(payment(order), '/api/payments', { [card.startsWith('pm_') ? 'paymentMethod' : 'token']: card, orderId: order.id, termsVersion });
+  return once<Payment>(payment(order), '/api/payments', { ...cardField(card), orderId: order.id, termsVersion });
 }
 
 /** The card whose payment had no definite answer when the page was left. */
@@ -78,10 +81,10 @@ export function lastToken(order: Order): string | undefined {
 /** Cancels what the person has seen. When it has changed since, looks again: it may be over. */
 export async function cancelOrder(seen: Order, isRetry = false): Promise<void> {
   try {
-    await command<undefined>('DELETE', `/api/orders/${seen.id}`, { ifMatch: seen.version });
+    await command<undefined>('DELETE', `/api/orders/${seen.id}`, { ifMatch: seen.version, bearer: guestToken(seen.id) });
   } catch (error) {
     if (!isStale(error)) throw error;
-    const { data: order } = await send<Order>('GET', `/api/orders/${seen.id}`, { fresh: true, own: true });
+    const { data: order } = await send<Order>('GET', `/api/orders/${seen.id}`, { fresh: true, own: true, bearer: guestToken(seen.id) });
     // Ended meanwhile: the page shows how. Otherwise (a card was declined) it is still wanted.
     if (order.status !== 'created') return;
     // After a restore the same version has a new ETag, which the 412 has supplied.

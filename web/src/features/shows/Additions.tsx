@@ -18,6 +18,7 @@ interface Props {
   extras: ShowCategory[];
   tickets: AskedTicket[];
   mayPayLater: boolean;
+  isExchange: boolean;
   cart: Cart;
   error: unknown;
   change: (change: Partial<Cart>) => void;
@@ -28,6 +29,7 @@ export function Additions({
   extras,
   tickets,
   mayPayLater,
+  isExchange,
   cart,
   error,
   change,
@@ -51,6 +53,9 @@ export function Additions({
           />
         )}
         {show.questions && <h2>{t`Your details`}</h2>}
+        {show.questions && isExchange && (
+          <p className={css.small}>{t`Leave all of these empty to keep your earlier answers.`}</p>
+        )}
         {show.questions && (
           <QuestionFields
             questions={show.questions}

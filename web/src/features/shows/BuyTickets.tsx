@@ -1,51 +1,43 @@
 // One order for any mix of quantities and chosen seats.
 import { plural, t } from '@lingui/core/macro';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import controls from '@/components/controls.module.css';
-import { ErrorNotice, Notice } from '@/components/Notice';
+import { Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
-import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { Select } from '@/components/Select';
-import { TermsNote } from '@/components/TermsNote';
 import { announce, useAnnounced } from '@/lib/announce';
 import { answersBody, ticketsIn } from '@/lib/answers';
-import { isRefusal } from '@/lib/api';
 import { serverNow } from '@/lib/clock';
+import type { Exchange } from '@/lib/exchange';
 import { money } from '@/lib/format';
-import { guestToken } from '@/lib/guest';
-import { once } from '@/lib/intent';
-import { keys } from '@/lib/keys';
 import { patiently } from '@/lib/patiently';
-import { navigate, wayIn } from '@/lib/router';
-import type { Order, Schemas } from '@/lib/schema';
+import type { Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
-import { useCurrency, useCurrentUser } from '@/lib/session';
-import { useShop } from '@/lib/shop';
-import { readStored } from '@/lib/storage';
-import { queuedVisitor } from '@/lib/visitor';
+import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, planQuery, type Resale, type Show } from './api';
 import { isSet, useAvailability } from './availability';
 import { exchangeFor, withCount } from './bestAvailable';
+import { Checkout } from './Checkout';
 import { chosenAmong, extraLines, wantedExtras } from './extras';
-import { putGuestName } from './guestName';
 import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
 import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
 import { isPresale, type Offer, offersFor, offersOf, takesCode } from './offers';
-import { fullPriceOf, includedText, priceToPay, returnText, totalOf } from './prices';
+import type { Product } from './placeOrder';
+import { exchangeText, fullPriceOf, includedText, priceToPay, returnText, totalOf } from './prices';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
-import { type Cart, forgetCart, linkWith, shareCart, useCart } from './useCart';
+import { type Cart, linkWith, useCart } from './useCart';
 import { useRequestedSeats } from './useRequestedSeats';
 
-const GuestForm = lazy(async () => ({ default: (await patiently(() => import('./GuestForm'))).GuestForm }));
 const Additions = lazy(async () => ({ default: (await patiently(() => import('./Additions'))).Additions }));
 
 const order_tickets_max = 100;
+const no_resales: Resale[] = [];
 
 interface Shop {
   show: Show;
@@ -58,30 +50,36 @@ interface Shop {
   priced: (offer: Offer) => string;
 }
 
-interface Attempt {
-  cart: Cart;
-  code: string | undefined;
-  order: object;
-}
-
 const isLost = (bits: Uint8Array | undefined, index: number): boolean => bits !== undefined && !isSet(bits, index);
 const countOf = (cart: Cart, { number }: Offer): number => (cart.quantities[number] ?? 0) + cart.seats.filter(({ category }) => category === number).length;
 const sumOf = (offers: Offer[], amountOf: (offer: Offer) => number): number => offers.reduce((sum, offer) => sum + amountOf(offer), 0);
 const codeLimitText = (count: number): string => t`The code is for at most ${plural(count, { one: '# ticket', other: '# tickets' })}.`;
 
+interface Modes {
+  resales?: Resale[];
+  exchange?: Exchange;
+  isWaiting?: boolean;
+  isFramed?: boolean;
+}
+
 /** A visitor who `isWaiting` can choose, but not order yet. A page that `isFramed` hands the choice to the shop's own. */
-export function BuyTickets({ show, resales, isWaiting = false, isFramed = false }: { show: Show; resales: Resale[]; isWaiting?: boolean; isFramed?: boolean }) {
+export function BuyTickets({ show, ...modes }: Modes & { show: Show }) {
+  const live = useAvailability(show, modes.isWaiting || modes.isFramed ? 'idle' : 'live');
+  const offers = useMemo(() => offersOf(show, live), [show, live]);
+  return <TicketChoice show={show} product={{ id: show.id }} offers={offers} bits={live?.bits} {...modes} />;
+}
+
+/** The same for any product that is sold in the show's hall. `bits` has the free seats. */
+export function TicketChoice({ show, product, offers, bits, resales = no_resales, exchange, isWaiting = false, isFramed = false }: Modes & Pick<Shop, 'show' | 'offers' | 'bits'> & { product: Product }) {
   const currency = useCurrency();
-  const live = useAvailability(show, isWaiting || isFramed ? 'idle' : 'live');
   const plan = useQuery(planQuery(show));
   const hall = useMemo(() => plan.data && unpack(plan.data, show.seatKinds), [plan.data, show.seatKinds]);
-  const offers = useMemo(() => offersOf(show, live), [show, live]);
   // The cart may hold categories of a code that was removed. Only what is offered counts.
-  const [cart, change] = useCart(show.id);
+  const [cart, change] = useCart(product.id);
   const seats = useMemo(() => cart.seats.filter(({ category }) => offers.some(({ number }) => number === category)), [cart.seats, offers]);
   // A seat that somebody else has taken stays in the list, but is neither counted nor ordered.
-  const requested = useRequestedSeats(`show:${show.id}`, hall);
-  const wanted = { ...cart, seats: cart.seats.filter(({ index }) => requested.has(index) || !isLost(live?.bits, index)) };
+  const requested = useRequestedSeats(`show:${product.id}`, hall);
+  const wanted = { ...cart, seats: cart.seats.filter(({ index }) => requested.has(index) || !isLost(bits, index)) };
   const count = sumOf(offers, (offer) => countOf(wanted, offer));
   const withCode = sumOf(offers.filter(takesCode), (offer) => countOf(wanted, offer));
   const extras = show.extras?.filter((each) => each.onSale !== false && (!each.hidden || takesCode(each))) ?? [];
@@ -90,8 +88,10 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
   const items = itemsOf(offers, wanted, hall);
   const seatNames = new Map(seats.flatMap(({ index }) => (hall?.places[index] ? [[ticketIdOf(hall, hall.places[index]), nameWithKind(hall.places[index])]] : [])));
   const tickets = ticketsIn(items, (id) => seatNames.get(id) ?? '');
-  const mayPayLater = show.payLaterDays !== undefined && amount > 0;
-  const additions = { extras: wantedExtras(extras, choice, currency), ...answersBody(show.questions, tickets, cart.answers) };
+  const mayPayLater = show.payLaterDays !== undefined && amount > 0 && !exchange;
+  // Without answers, an exchange keeps those of the old tickets.
+  const questions = exchange && !Object.values(cart.answers ?? {}).some(Boolean) ? undefined : show.questions;
+  const additions = { extras: wantedExtras(extras, choice, currency), ...answersBody(questions, tickets, cart.answers) };
   const usesCode = withCode > 0 || chosenAmong(extras, choice).some(takesCode);
   const [refusal, setRefusal] = useState<unknown>();
   const total = amount === 0 ? t`Free` : money(amount, currency);
@@ -99,13 +99,14 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
   const mostWithCode = show.code?.maxTickets ?? Infinity;
   const roomFor = (offer: Offer) => Math.min(most - count, takesCode(offer) ? mostWithCode - withCode : Infinity);
   const priced = (offer: Offer) => `${offer.name} · ${priceToPay(offer) === 0 ? t`Free` : money(priceToPay(offer), currency)}`;
-  const shop: Shop = { show, offers, cart, seats, change, roomFor, bits: live?.bits, priced };
+  const shop: Shop = { show, offers, cart, seats, change, roomFor, bits, priced };
   const seated = sumOf(offers, (offer) => (offer.seats ? (cart.quantities[offer.number] ?? 0) : 0));
   const included = offers.some((offer) => priceToPay(offer) > 0) && includedText(show, currency);
   const fullText = count >= most ? t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.` : withCode >= mostWithCode ? codeLimitText(mostWithCode) : null;
   const isOverCode = withCode > mostWithCode;
   const reserving = amount === 0 ? t`Reserve ${plural(count, { one: '# free ticket', other: '# free tickets' })}` : t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}`;
-  const label = count > 0 && !isOverCode ? reserving : null;
+  const isReady = count > 0 && !isOverCode && (seats.length === 0 || hall !== undefined);
+  const label = !isReady ? null : exchange ? t`Reserve, and see the difference` : reserving;
   const handOver = <a className={`${controls.button} ${count > 0 ? controls.primary : controls.plain}`} href={linkWith(show.id, wanted)} target="_top">{t`Continue in the shop`}</a>;
   return (
     <div className={css.buying} data-seated={show.seats > 0}>
@@ -119,6 +120,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
         ))}
         {included && <p className={css.small}>{included}</p>}
         {show.returnHoursBefore !== undefined && <p className={css.small}>{returnText(show, currency)}</p>}
+        {show.exchangeHoursBefore !== undefined && <p className={css.small}>{exchangeText(show, currency)}</p>}
         {seated > 1 && (
           <label className={css.check}>
             <input type="checkbox" checked={cart.together} onChange={(event) => change({ together: event.target.checked })} />
@@ -137,7 +139,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
       )}
-      <Suspense fallback={null}>{count > 0 && !isFramed && (extras.length > 0 || show.questions !== undefined || mayPayLater) && <Additions {...{ show, extras, tickets, mayPayLater, cart, change }} error={refusal} />}</Suspense>
+      <Suspense fallback={null}>{count > 0 && !isFramed && (extras.length > 0 || show.questions !== undefined || mayPayLater) && <Additions {...{ show, extras, tickets, mayPayLater, cart, change }} isExchange={exchange !== undefined} error={refusal} />}</Suspense>
       <div className={css.checkout} data-ready={count > 0}>
         <p role="status" className={css.total}>
           {count > 0 && (
@@ -155,7 +157,7 @@ export function BuyTickets({ show, resales, isWaiting = false, isFramed = false 
           </>
         )}
         {/* The server refuses a code that applies to none of the tickets. */}
-        {!isWaiting && !isFramed && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...shop} wish={{ items, ...additions }} later={mayPayLater ? cart.later : undefined} hall={hall} label={label} code={usesCode ? show.code?.code : undefined} onRefused={setRefusal} />}
+        {!isWaiting && !isFramed && (show.status === 'on_sale' || isPresale(show)) && <Checkout {...{ show, product, exchange, cart, label }} wish={{ items, ...additions }} later={mayPayLater ? cart.later : undefined} isFree={amount === 0} code={usesCode ? show.code?.code : undefined} onRefused={setRefusal} />}
       </div>
     </div>
   );
@@ -177,6 +179,7 @@ function Quantity({ show, offer, cart, change, roomFor, priced }: Shop & { offer
       <div>
         <strong>{priced(offer)}</strong>
         {priceToPay(offer) < fullPriceOf(offer) && <p className={css.small}>{t`${{ price: money(fullPriceOf(offer), currency) }} without the code`}</p>}
+        {offer.singlePrice !== undefined && offer.singlePrice > offer.price && <p className={css.small}>{t`${{ price: money(offer.singlePrice, currency) }} as single tickets`}</p>}
         <p className={css.small}>
           {owner ? t`Same places as ${{ name: owner.name }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
@@ -272,61 +275,4 @@ function itemsOf(offers: Offer[], cart: Cart, hall: Hall | undefined): NonNullab
     const ticketIds = hall ? seats.map((seat) => ticketIdOf(hall, seat)) : [];
     return [...(ticketIds.length > 0 ? [{ category, ticketIds }] : []), ...(quantity ? [{ category, quantity, together: cart.together }] : [])];
   });
-}
-
-interface CheckoutProps extends Shop {
-  wish: object;
-  later: Cart['later'];
-  hall: Hall | undefined;
-  label: string | null;
-  code: string | undefined;
-  onRefused: (error: unknown) => void;
-}
-
-function Checkout({ show, cart, seats, wish, later, hall, label, code, onRefused }: CheckoutProps) {
-  const user = useCurrentUser();
-  const client = useQueryClient();
-  const { guestCheckout, versions } = useShop();
-  const [isAsking, setAsking] = useState(false);
-  const order = { showId: show.id, ...wish, code, termsVersion: versions.terms, ...(user && later ? { payLater: true, ...later } : {}) };
-  const reserve = useMutation({
-    mutationFn: async (sent: Attempt): Promise<Order> => {
-      const placed = await once<Order>(`show:${show.id}`, '/api/orders', sent.order, { visitor: queuedVisitor(show.id) });
-      if (!later?.invoice) await putGuestName(placed.id, user?.email);
-      return placed;
-    },
-    onError: onRefused,
-    onSuccess: () => {
-      forgetCart(show.id);
-      void client.invalidateQueries({ queryKey: keys.myOrders });
-    },
-  });
-  const error = reserve.variables?.cart === cart && reserve.variables.code === code && reserve.error;
-  const needsProof = useProofHelps(error);
-  const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
-  const isReady = label !== null && (seats.length === 0 || hall !== undefined);
-  const isGuest = user === null && guestCheckout && !show.needsAccount;
-  const start = (): void => (isGuest ? setAsking(true) : reserve.mutate({ cart, code, order }, { onSuccess: ({ id }) => navigate(`/orders/${id}`) }));
-  const lastOrder = isGuest && readStored<string>('local', `usher:ordered:${show.id}`);
-  return (
-    <>
-      <ErrorNotice error={error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
-      <ProofOffer error={error} onSent={() => shareCart(show.id)} />
-      {show.needsAccount && !error && <p className={css.small}>{t`This show needs an account with a confirmed e-mail address.`}</p>}
-      {isGuest && isAsking && isReady ? (
-        <Suspense fallback={null}>
-          <GuestForm showId={show.id} label={label} order={order} onRefused={onRefused} />
-        </Suspense>
-      ) : (
-        (user !== null || isGuest) && (
-          <Button look={needsProof ? 'plain' : 'primary'} disabled={!isReady} busy={reserve.isPending} onClick={start}>
-            {label && isGuest ? t`Continue as a guest` : (label ?? t`Choose your tickets`)}
-          </Button>
-        )
-      )}
-      {isReady && (user || isAsking) && <TermsNote />}
-      {user === null && <ButtonLink look={isGuest ? 'quiet' : 'primary'} to={wayIn()}>{t`Sign in to buy`}</ButtonLink>}
-      {lastOrder && guestToken(lastOrder) && !label && <ButtonLink to={`/orders/${lastOrder}`}>{t`Go to your last order`}</ButtonLink>}
-    </>
-  );
 }

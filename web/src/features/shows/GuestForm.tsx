@@ -4,32 +4,24 @@ import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Panel } from '@/components/Page';
 import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
-import { keepGuestToken } from '@/lib/guest';
-import { once } from '@/lib/intent';
-import { navigate } from '@/lib/router';
 import { useShop } from '@/lib/shop';
-import { writeStored } from '@/lib/storage';
-import { asVisitor } from '@/lib/visitor';
-import { forgetGuestName, keepGuestName } from './guestName';
-import { forgetCart, shareCart } from './useCart';
+import { keepGuestName } from './guestName';
+import { orderAsGuest, type Product } from './placeOrder';
+import { shareCart } from './useCart';
 
-export function GuestForm({ showId, label, order, onRefused }: { showId: string; label: string; order: object; onRefused: (error: unknown) => void }): ReactNode {
+export function GuestForm({ product, label, order, onPlaced, onRefused }: { product: Product; label: string; order: object; onPlaced: (orderId: string) => void; onRefused: (error: unknown) => void }): ReactNode {
   const { sendsMail } = useShop();
   const [refused, setRefused] = useState<{ error: unknown; email: string }>();
   const needsProof = useProofHelps(refused?.error);
   async function run({ name = '', email = '' }: Record<string, string>): Promise<void> {
-    const body = { ...order, name, email: email.trim() };
-    const { orderId, token } = await asVisitor((bearer) => once<{ orderId: string; token: string }>(`show:${showId}`, '/api/guests/orders', body, { bearer })).catch((error: unknown) => {
-      setRefused({ error, email: body.email });
+    const guest = { name, email: email.trim() };
+    const orderId = await orderAsGuest(product, order, guest).catch((error: unknown) => {
+      setRefused({ error, email: guest.email });
       onRefused(error);
-      keepGuestName({ name, email: body.email });
+      keepGuestName(guest);
       throw error;
     });
-    keepGuestToken(orderId, token);
-    writeStored('local', `usher:ordered:${showId}`, orderId);
-    forgetCart(showId);
-    forgetGuestName();
-    navigate(`/orders/${orderId}`);
+    onPlaced(orderId);
   }
   const fields = [
     { name: 'name', label: t`Your name`, autoComplete: 'name', autoFocus: true },
@@ -38,7 +30,7 @@ export function GuestForm({ showId, label, order, onRefused }: { showId: string;
   return (
     <Panel>
       <CommandForm label={label} look={needsProof ? 'plain' : 'primary'} fields={fields} run={run} />
-      {refused && <ProofOffer key={refused.email} {...refused} onSent={() => shareCart(showId)} />}
+      {refused && <ProofOffer key={refused.email} {...refused} onSent={() => shareCart(product.id)} />}
     </Panel>
   );
 }

@@ -4,7 +4,7 @@ import { send } from '@/lib/api';
 import { newKey } from '@/lib/intent';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
 
-interface Guest {
+export interface Guest {
   name: string;
   email: string;
 }

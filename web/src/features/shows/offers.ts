@@ -6,6 +6,7 @@ export interface Offer extends ShowCategory {
   number: number;
   left: number;
   accessible: number;
+  singlePrice?: number; // of a season: what its nights cost one by one
 }
 
 export const isPresale = ({ status, code }: Show): boolean => status === 'scheduled' && code?.presale === true;

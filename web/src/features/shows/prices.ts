@@ -27,6 +27,12 @@ export function returnText({ returnHoursBefore: hours, returnFee = 0 }: Pick<Sho
   return returnFee > 0 ? `${until} ${t`A fee of ${{ fee: money(returnFee, currency) }} is kept for each.`}` : until;
 }
 
+export function exchangeText({ exchangeHoursBefore: hours, exchangeFee = 0 }: Pick<Show, 'exchangeHoursBefore' | 'exchangeFee'>, currency: Currency): string | null {
+  if (hours === undefined) return null;
+  const until = hours === 0 ? t`You can exchange tickets until the start.` : plural({ count: hours }, { one: 'You can exchange tickets until # hour before the start.', other: 'You can exchange tickets until # hours before the start.' });
+  return exchangeFee > 0 ? `${until} ${t`A fee of ${{ fee: money(exchangeFee, currency) }} is kept for each.`}` : until;
+}
+
 /** The fee is named with its tax, as the order names it. */
 export function includedText({ taxRate, taxIncluded = true, bookingFee = 0 }: Pick<Show, 'taxRate' | 'taxIncluded' | 'bookingFee'>, currency: Currency): string | null {
   const rate = formatCount(taxRate ?? 0);

@@ -1,0 +1,87 @@
+// All nights of the season that an order belongs to, and the way to return it.
+import { t } from '@lingui/core/macro';
+import { useQueries } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { Disclosure } from '@/components/Disclosure';
+import { Panel } from '@/components/Page';
+import { ReturnForm } from '@/components/ReturnForm';
+import { serverNow } from '@/lib/clock';
+import { money } from '@/lib/format';
+import { occasionText, seasonText } from '@/lib/occasion';
+import { Link } from '@/lib/router';
+import type { Order } from '@/lib/schema';
+import { useShowOf } from '@/lib/sellerOffers';
+import { useCurrency } from '@/lib/session';
+import { orderQuery } from './api';
+import css from './OrderView.module.css';
+import { hasNoTicketLeft, isBefore, totalOf } from './summary';
+import { useSeasonOf } from './useSale';
+
+const startOf = ({ show }: Order): number => Date.parse(show?.startsAtUtc ?? '') || 0;
+
+export function SeasonNights({ order }: { order: Order }): ReactNode {
+  const currency = useCurrency();
+  const season = useSeasonOf(order);
+  const nights = useQueries({
+    queries: (season?.orderIds ?? []).map((id) => ({
+      ...orderQuery(id),
+      refetchInterval: false as const,
+      staleTime: 0,
+    })),
+  })
+    .flatMap(({ data }) => data ?? [])
+    .sort((a, b) => startOf(a) - startOf(b));
+  // The first night that has a ticket left closes the returns first.
+  const next = useShowOf(
+    nights.find((night) => night.status === 'complete' && !hasNoTicketLeft(night))?.showId,
+  );
+  if (!season) return null;
+  const whole = t`Return the whole season ticket`;
+  const form = (close: () => void): ReactNode => (
+    <ReturnForm orderId={order.id} showId={order.showId} label={t`Return all dates`} close={close}>
+      {() => (
+        <p>{t`A season ticket can only be returned whole. All its codes stop working, and the seller keeps any return fee. This cannot be undone.`}</p>
+      )}
+    </ReturnForm>
+  );
+  return (
+    <Panel>
+      <div className={css.seats}>
+        <h2 dir="auto">{season.name}</h2>
+        <p className="soft">{seasonText(season.orderIds.length)}</p>
+        <ul aria-label={t`Dates`}>
+          {nights.map((night) => (
+            <li key={night.id}>
+              <span>
+                {night.id === order.id || order.status !== 'complete' ? (
+                  <bdi>{night.ticket.title}</bdi>
+                ) : (
+                  <Link to={`/orders/${night.id}`} dir="auto">
+                    {night.ticket.title}
+                  </Link>
+                )}
+                <small className="soft">{occasionText(night.show)}</small>
+                {night.showCancelled ? (
+                  <small>{t`The show is cancelled`}</small>
+                ) : (
+                  hasNoTicketLeft(night) && <small>{t`No longer valid`}</small>
+                )}
+              </span>
+              <data value={totalOf(night)}>{money(totalOf(night), currency)}</data>
+            </li>
+          ))}
+        </ul>
+        <div>
+          <strong>{t`Total`}</strong>
+          <strong>{money(season.total, currency)}</strong>
+        </div>
+      </div>
+      <Disclosure
+        items={[
+          next !== undefined &&
+            isBefore(next, next.returnHoursBefore, serverNow()) && { label: whole, form },
+        ]}
+      />
+    </Panel>
+  );
+}

@@ -1,0 +1,74 @@
+// The orders that a buyer has put aside to pay at once. Only this browser knows the list.
+import { useMemo, useSyncExternalStore } from 'react';
+import { serverNow } from './clock';
+import { day_ms } from './format';
+import type { Order } from './schema';
+import { useCurrentUser } from './session';
+import { readStored, writeStored } from './storage';
+
+export interface BasketEntry {
+  id: string;
+  sellerId: string;
+  userId: string | null; // null for a guest's order
+  until: string;
+  state: 'open' | 'paid' | 'ended';
+}
+
+const storage_name = 'usher:basket';
+const changed = 'usher:basket-changed';
+
+// An order stays for a day after its deadline, so that the buyer learns what became of it.
+const entries = (): BasketEntry[] =>
+  (readStored<BasketEntry[]>('local', storage_name) ?? []).filter(
+    ({ until }) => Date.parse(until) > serverNow() - day_ms,
+  );
+
+function keep(all: BasketEntry[]): void {
+  writeStored('local', storage_name, all);
+  window.dispatchEvent(new Event(changed));
+}
+
+export const isOpen = ({ state, until }: BasketEntry): boolean =>
+  state === 'open' && Date.parse(until) > serverNow();
+
+/** A payment covers the orders of one seller and one buyer. */
+export const arePaidTogether = (
+  a: Pick<BasketEntry, 'sellerId' | 'userId'>,
+  b: Pick<BasketEntry, 'sellerId' | 'userId'>,
+): boolean => a.sellerId === b.sellerId && a.userId === b.userId;
+
+/** What was paid is forgotten. So is everything else, unless the buyer is still shopping. */
+export function addToBasket(entry: Omit<BasketEntry, 'state'>): void {
+  const others = entries().filter(({ id, state }) => id !== entry.id && state !== 'paid');
+  keep([...(others.some(isOpen) ? others : []), { ...entry, state: 'open' }]);
+}
+
+export const removeFromBasket = (orderId: string): void =>
+  keep(entries().filter(({ id }) => id !== orderId));
+
+/** Brings the order's entry up to date, if it has one. */
+export function noteInBasket({ id, status, expiresAt: until }: Order): void {
+  const state = status === 'complete' ? 'paid' : status === 'cancelled' ? 'ended' : 'open';
+  const all = entries();
+  if (all.some((each) => each.id === id && (each.state !== state || each.until !== until)))
+    keep(all.map((each) => (each.id === id ? { ...each, state, until } : each)));
+}
+
+function subscribe(listener: () => void): () => void {
+  window.addEventListener('storage', listener);
+  window.addEventListener(changed, listener);
+  return () => {
+    window.removeEventListener('storage', listener);
+    window.removeEventListener(changed, listener);
+  };
+}
+
+/** The entries of guests and of the signed-in user, oldest first. */
+export function useBasket(): BasketEntry[] {
+  const text = useSyncExternalStore(subscribe, () => JSON.stringify(entries()));
+  const own = useCurrentUser()?.id;
+  return useMemo(
+    () => (JSON.parse(text) as BasketEntry[]).filter(({ userId }) => !userId || userId === own),
+    [text, own],
+  );
+}
