@@ -116,13 +116,14 @@ usher_units(usher_actors "apart=/buyer_calls"
             "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
             "cold=/(customers|identity|invoices)/|/audience/box_office"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
-            "wiring=/wiring/" "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
+            "wiring=/wiring/" "baskets=/baskets/"
+            "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
 usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations|venues)/"
             "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"
             "cold=/routes/events/(subscriptions|tokens)|/routes/shows/(productions|seat_marks)"
             "cold=/routes/sales/(reconciliation|refunds|seller_|settlements)"
             "cold=/views/(invoices/|mail_view|organisation_view)"
-            "shows=/shows/" "routes=/routes/" "views=.")
+            "baskets=/baskets/" "shows=/shows/" "routes=/routes/" "views=.")
 usher_units(usher_commands "server=^server/" "cold=.")
 usher_optimise(-O1 usher_commands usher_service usher_mailer)
 usher_optimise(-Og usher_config usher_api_page)

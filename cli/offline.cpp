@@ -165,6 +165,8 @@ int verify(const std::filesystem::path& data, const std::filesystem::path& again
                                  "order " + orphan.order.hex() + " is paid, but the account " +
                                      orphan.buyer.text + " of its buyer is missing"});
     }
+    for (std::string& fault : counts.baskets.missing_orders(report.shard_count, report.held))
+      report.findings.push_back({{}, {}, std::move(fault)});
     is_clean = report.is_clean();
     return json ? as_json(report, counts, unknown_buyers) : as_text(report, counts, unknown_buyers);
   };

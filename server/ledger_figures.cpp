@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/routes/ledger/overview.hpp"
@@ -64,9 +65,9 @@ Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limi
   const auto visit_held = [&](const Order::State& order) {
     const Order::Payment* payment = order.captured_payment();
     if (!payment || books_of(payment->mode()) != mode) return true;
-    figures.oldest_held_ms = std::max(figures.oldest_held_ms, now - order.ended_at);
+    figures.oldest_held_ms = std::max(figures.oldest_held_ms, now - charged_at(order));
     if (limit.threatens(order, now)) ++figures.held_near_limit;
-    return limit.is_near(order.ended_at, now);
+    return limit.is_near(charged_at(order), now);
   };
   co_await http::visit_money_list(call, MoneyList::held, visit_held);
   co_return figures;

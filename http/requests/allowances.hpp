@@ -19,6 +19,7 @@ enum class Allowance : std::uint8_t {
   links,
   code_guesses,
   users_code_guesses,
+  gift_card_guesses,
   buyers_mails,      // gifts, corrected addresses and repeated confirmations
   guest_addresses,   // that a seller's box office enters; each is sent a mail
   downloads,         // PDFs and exports
@@ -40,6 +41,7 @@ enum class Allowance : std::uint8_t {
     case Allowance::links:
       return options.links;
     case Allowance::code_guesses:
+    case Allowance::gift_card_guesses:
       return {.per_second = 1.0 / 10, .burst = 30};
     case Allowance::users_code_guesses:
       return {.per_second = 1.0 / 30, .burst = 10};

@@ -186,9 +186,9 @@ Validated<AtCounter> read_counter_sale(const JsonValue& body) {
   std::optional<Tender> tender;
   for (const Tender each : {Tender::cash, Tender::terminal, Tender::complimentary})
     if (body.text_of("payment") == name_of(each)) tender = each;
-  if (!tender && body.text_of("payment") != "later")
+  if (!tender && body.text_of("payment") != "later" && body.text_of("payment") != "basket")
     form.complain({"payment", phrase("Payment")},
-                  phrase("must be cash, terminal, complimentary or later"));
+                  phrase("must be cash, terminal, complimentary, later or basket"));
   counter.sale.tender = tender.value_or(Tender::cash);
   return form.finish(std::move(counter));
 }

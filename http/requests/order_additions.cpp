@@ -110,6 +110,8 @@ Validated<OrderRequest> with_additions(OrderRequest order, const JsonValue& body
     additions.contact = *std::move(contact);
     additions.contact.email.clear();
   }
+  if (is_at_counter && body.text_of("payment") == "basket")
+    additions.basket_terms = BasketTerms{/*by_staff=*/true};
   if (!additions.empty()) order.show = order.show_id();
   return form.finish(std::move(order));
 }

@@ -80,8 +80,9 @@ OrderCheck check_whole_order(const OrderRequest& order) {
 
 }  // namespace
 
-tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body) {
-  OrderRequest order;
+tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body,
+                                                         std::optional<ShowId> default_show) {
+  OrderRequest order{default_show, {}};
   if (const auto show = body.find("showId")) {
     order.show = id_in_order<ShowId>(*show);
     if (!order.show) return order_error(phrase("ShowId must be the id of a show"), "showId");
@@ -114,6 +115,11 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
                     std::to_string(extra.amount.value_or(Money{}).minor) + ' ' + extra.name);
   if (const auto& later = wanted.additions.pay_later)
     parts.emplace_back(later->wants_invoice ? "later, by invoice" : "later");
+  if (const auto& terms = wanted.additions.basket_terms) {
+    parts.emplace_back("by basket");
+    if (terms->replaces)
+      for (const TicketId& ticket : terms->replaces->tickets) parts.push_back(ticket.hex());
+  }
   return parts;
 }
 

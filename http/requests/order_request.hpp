@@ -13,7 +13,8 @@
 namespace usher::http {
 
 // {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}
-[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body);
+[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(
+    const JsonValue& body, std::optional<ShowId> default_show = {});
 // {category?, quantity?}
 [[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body);
 // What makes two requests under one idempotency key the same.

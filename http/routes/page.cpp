@@ -214,6 +214,13 @@ const std::vector<std::string>& page_paths() {
       "/halls",
       "/halls/:id",
       "/website",
+      "/office/seasons",
+      "/office/seasons/:id",
+      "/office/gift-cards",
+      "/basket",
+      "/gift-cards",
+      "/sellers/:id/gift-cards",
+      "/sellers/:seller/seasons/:id",
   };
   return paths;
 }

@@ -230,6 +230,9 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_order_table_routes(routes);
   add_identity_routes(routes);
   add_venue_routes(routes);
+  add_basket_routes(routes);
+  add_season_routes(routes);
+  add_gift_card_routes(routes);
   add_address_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);

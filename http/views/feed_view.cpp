@@ -114,6 +114,7 @@ struct TellOrder : Teller {
     if (placed.show) json.field("showId", placed.show->id.hex());
   }
   void operator()(const Order::Placed& e) const {
+    if (!is_published(e)) return;
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object();
       id_and_version(json, id);
@@ -129,6 +130,7 @@ struct TellOrder : Teller {
     tell("order:created", std::move(data), &e.buyer);
   }
   void operator()(const Order::Paid& e) const {
+    if (!is_published(e)) return;
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object().field("id", e.payment.hex()).field("orderId", id.hex());
       json.field("stripeId", e.charge).end_object();
@@ -137,6 +139,7 @@ struct TellOrder : Teller {
   }
   // An expiry is two events outside: the deadline came, and so the order was cancelled.
   void operator()(const Order::Cancelled& e) const {
+    if (!is_published(id, e)) return;
     if (e.reason == Order::Reason::expired)
       tell("expiration:complete", json_of([&](JsonWriter& json) {
              json.begin_object().field("orderId", id.hex()).end_object();

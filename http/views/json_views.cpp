@@ -214,7 +214,9 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
   write_sale_status(json, order, marks_test);
   if (order.show) json.field("orderNumber", OrderNumber::of(id).text());
   if (order.awaits_proof()) json.field("awaitsProof", true);
-  if (order.show || lists_tickets) write_ordered_tickets(json, order, currency);
+  if (order.gift_card) json.field("giftCard", true);
+  if (order.show || lists_tickets || !order.has_tickets())
+    write_ordered_tickets(json, order, currency);
   write_occasion(json, order.show_id(), shows);
   json.end_object();
 }

@@ -220,6 +220,14 @@ std::optional<ShopAnswer> answer_to(Rejection rejection) {
     case Rejection::outside_entry_time:
       return ShopAnswer{409, code::outside_entry_time,
                         phrase("The ticket does not admit at this time")};
+    case Rejection::basket_refused:
+      return ShopAnswer{409, code::basket_refused,
+                        phrase("This order cannot be paid or refunded in this way")};
+    case Rejection::unknown_gift_card:
+      return ShopAnswer{400, code::unknown_gift_card,
+                        phrase("There is no gift card with this code")};
+    case Rejection::invalid_season:
+      return ShopAnswer{400, code::invalid_season, phrase("The season is not valid")};
     case Rejection::partly_refunded:
       return ShopAnswer{
           400, code::refund_too_large,
@@ -272,7 +280,8 @@ Response rejection_response(Rejection rejection, ShopAnswer answer, const Refusa
   // other languages then get the sentence for the decline or the rejection.
   const Phrase told = message_of(refusal);
   if (!told.empty()) answer.message = told;
-  const bool names_field = rejection == Rejection::invalid_answer;
+  const bool is_marked = refusal.detail.starts_with(field_mark);
+  const bool names_field = is_marked || rejection == Rejection::invalid_answer;
   const std::string english =
       refusal.detail.empty() || names_field ? answer.message.english() : refusal.detail;
   if (const auto why = decline::find(refusal.code);
@@ -285,7 +294,7 @@ Response rejection_response(Rejection rejection, ShopAnswer answer, const Refusa
   complaint.phrase = std::move(answer.message);
   // The English text of a message without arguments is its ID.
   complaint.field = field_at_fault(rejection, told.empty() ? std::string_view{english} : told.id());
-  if (names_field) complaint.field = refusal.detail;
+  if (names_field) complaint.field = refusal.detail.substr(is_marked ? 1 : 0);
   return response;
 }
 
@@ -310,6 +319,8 @@ Response problem(const Refusal& refusal) {
   if (auto answer = answer_to(*rejection))
     return rejection_response(*rejection, *std::move(answer), refusal);
   auto response = refused(refusal);
+  if (refusal.detail.starts_with(field_mark) && response.errors)
+    response.errors->complaints.front().field = refusal.detail.substr(1);
   if (*rejection == Rejection::stale_version) name_version(response, refusal.version);
   return response;
 }

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "http/views/baskets/basket_view.hpp"
 #include "http/views/invoices/invoice_view.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/occasion_view.hpp"
@@ -70,7 +72,7 @@ const Order::Payment* shown_payment(const Order::State& order) {
   return last == order.payments.rend() ? nullptr : &*last;
 }
 
-void write_attempt(JsonWriter& json, const Order::Payment& payment, SaleViewer viewer) {
+void write_attempt(JsonWriter& json, const Order::Payment& payment, const SaleViewer& viewer) {
   json.begin_object().field("id", payment.id.hex()).field("status", attempt_status(payment));
   if (viewer.is_buyer && payment.is_challenged())
     json.field("clientSecret", payment.intent.client_secret);
@@ -93,13 +95,15 @@ void write_disputes(JsonWriter& json, const Order::State& order, const Currency&
 }
 
 void write_item(JsonWriter& json, const Order::State& order, const LineItem& item,
-                SaleViewer viewer, const Currency& currency) {
+                const SaleViewer& viewer, const Currency& currency) {
   json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
   write_money(json, "price", item.price, currency);
   json.field("status", item_status(order, item.ticket));
   if (viewer.is_seller) write_money(json, "commission", item.commission, currency);
   const TicketReturn* returned = order.find_return(item.ticket);
   if (returned && returned->void_reason) json.field("voidReason", *returned->void_reason);
+  if (returned && contribution_with(*order.captured_payment(), item.ticket))
+    json.field("exchanged", true);
   if (returned && returned->to_reseller) json.field("toReseller", true);
   if (!order.find_resale(item.ticket) && has_undone_resale(order, item.ticket))
     json.field("resaleUndone", true);
@@ -149,6 +153,9 @@ void write_for_payee(JsonWriter& json, const Order::State& order, const Currency
 }
 
 void write_price_parts(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  const Order::Payment* paid = order.captured_payment();
+  const auto tender = paid ? counter_tender(*paid) : std::nullopt;
+  if (!order.show && tender) json.field("boxOffice", name_of(*tender));
   if (!order.show) return;
   PriceParts sum;
   for (const OrderedSeat& seat : order.show->seats) {
@@ -160,7 +167,7 @@ void write_price_parts(JsonWriter& json, const Order::State& order, const Curren
   if (order.show->code) json.field("code", order.show->code->text);
   if (sum.discount != Money{}) write_money(json, "discount", sum.discount, currency);
   if (sum.fee != Money{}) write_money(json, "bookingFee", sum.fee, currency);
-  if (const CounterSale* sale = order.counter()) json.field("boxOffice", name_of(sale->tender));
+  if (tender) json.field("boxOffice", name_of(*tender));
   if (!order.show->tax_rate) return;
   json.key("taxRate").raw(tax_rate_text(*order.show->tax_rate));
   write_money(json, "tax", sum.tax, currency);
@@ -298,8 +305,8 @@ void write_refunds(JsonWriter& json, const Order::State& order, const Currency& 
   json.end_array();
 }
 
-void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
-                const Currency& currency, const Occasions& shows) {
+void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order,
+                const SaleViewer& viewer, const Currency& currency, const Occasions& shows) {
   const auto money = [&](const char* name, Money amount) {
     write_money(json, name, amount, currency);
   };
@@ -322,6 +329,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   money("total", order.total());
   write_price_parts(json, order, currency);
   write_records(json, order, currency);
+  write_basket_facts(json, order, viewer, currency);
   money("refunded", amounts.refunded);
   if (const Money other = refunded_in_another_way(order); other != Money{})
     money("refundedInAnotherWay", other);
@@ -373,12 +381,15 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
   json.key("tickets").begin_array();
   if (order.show)
     std::ranges::for_each(order.show->tickets(), write_one);
-  else
+  else if (order.has_tickets())
     write_one({order.ticket.id, order.ticket.price});
   json.end_array();
   if (!order.show) return;
   write_extras(json, order, currency);
   if (order.pay_later()) json.field("paysLater", true);
+  if (order.basket_terms()) json.field("needsBasket", true);
+  if (const SeasonNight* season = order.season())
+    json.field("seasonId", season->season.hex()).field("seasonName", season->name);
   json.field("showId", order.show->id.hex());
   write_price_parts(json, order, currency);
   if (order.show->is_offer) json.field("offer", true);

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
@@ -14,9 +15,11 @@ namespace usher::http {
 
 // One person can be buyer and seller.
 struct SaleViewer {
-  bool is_buyer = false;     // sees the client secret and why a card was declined
-  bool is_seller = false;    // or the operator: sees the fee and the net amount
-  bool is_operator = false;  // also sees why a card was declined
+  bool is_buyer = false;       // sees the client secret and why a card was declined
+  bool is_seller = false;      // or the operator: sees the fee and the net amount
+  bool is_operator = false;    // also sees why a card was declined
+  bool has_sold_card = false;  // may sell at the counter, which has sold this gift card
+  std::vector<std::string> season_tokens = {};  // a guest's, for each night; may be empty texts
 };
 
 // The sandbox accepts prices up to 2^53, so a plain sum could overflow.
@@ -26,8 +29,8 @@ void write_money(JsonWriter& json, std::string_view name, Money amount, const Cu
 [[nodiscard]] std::string_view status_name(Refund::Status status);
 [[nodiscard]] std::string_view status_name(Dispute::Status status);
 
-void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
-                const Currency& currency, const Occasions& shows = {});
+void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order,
+                const SaleViewer& viewer, const Currency& currency, const Occasions& shows = {});
 void write_refund(JsonWriter& json, const Order::State& order, const Refund& refund,
                   const Currency& currency);
 void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency);

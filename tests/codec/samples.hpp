@@ -82,6 +82,24 @@ inline const SeatMove sample_move{
 inline const Contact sample_contact{"Zoë", "Bonn", "DE2", "zoe@example.com"};
 inline const Answers sample_answers{
     {{"q1", 1, "Zoë"}}, {{"q1", Question::Kind::name, "Name", true, true}}, sample_time, 7};
+inline const Basket sample_basket{sample_seller,
+                                  {{BasketPart::Kind::order, sample_order, {1'000}, sample_buyer},
+                                   {BasketPart::Kind::tickets,
+                                    sample_order,
+                                    {300},
+                                    {},
+                                    SurrenderedTickets{sample_order,
+                                                       sample_buyer,
+                                                       sample_time,
+                                                       {sample_ticket},
+                                                       Surrender::season_return,
+                                                       true,
+                                                       false},
+                                    2}},
+                                  PaymentMode::test,
+                                  true,
+                                  {sample_order, Tender::terminal, sample_time, 3, true},
+                                  4};
 inline const Document sample_document{
     sample_order, 1, {{1, "Fête", {-1'070}, {{1}, {2}, {-70}}}}, 7'000};
 inline const PayoutAccount sample_payout{PaymentMode::test, "acct_1", true};
@@ -404,6 +422,20 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_leave_challenge", Order::LeaveChallenge{{"bob"}, PaymentId::mint(1'000, 2, 3)}},
       {"order_move_deadline", Order::MoveDeadline{sample_deadline}},
       {"order_set_answers", Order::SetAnswers{sample_answers}},
+      {"order_open", Order::Open{sample_order,
+                                 sample_buyer,
+                                 "Season",
+                                 {700},
+                                 sample_deadline,
+                                 sample_basket,
+                                 GiftCard{sample_seller, "ABCD-EFGH-JKMN-PQRS", true},
+                                 sample_contact}},
+      {"order_contribute",
+       Order::Contribute{{sample_order, {300}, {sample_ticket}, {20}, sample_time, true, {100}}}},
+      {"order_conclude", Order::Conclude{sample_order, true}},
+      {"order_note_return", Order::NoteReturn{{sample_order, {300}}}},
+      {"order_confirm_return", Order::ConfirmReturn{{sample_order, {200}}}},
+      {"order_drop_night", Order::DropNight{}},
   };
 }
 

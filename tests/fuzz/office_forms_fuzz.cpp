@@ -1,11 +1,13 @@
-// The forms of codes, the box office, invoices and messages: any bytes give a readable error, or
-// values within their limits.
+// The forms of codes, the box office, baskets, invoices and messages: any bytes give a readable
+// error, or values within their limits.
 #include <cstdint>
 #include <cstdlib>
 #include <string>
 
+#include "actors/market/baskets/gift_card_code.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
+#include "http/requests/baskets/basket_forms.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/requests/order_additions.hpp"
 #include "tests/fuzz/target.hpp"
@@ -34,6 +36,25 @@ bool is_valid(const Validated<T>& read) {
   return false;
 }
 
+void check_basket_forms(const JsonValue& body) {
+  if (const auto basket = read_basket(body, {}); is_valid(basket))
+    demand(!basket->orders.empty() && basket->orders.size() <= Basket::orders_max &&
+           basket->gift_cards.size() <= Basket::gift_cards_max &&
+           basket->due.value_or(Money{}) >= Money{});
+  if (const auto given = read_exchange(body); is_valid(given) && *given)
+    demand(!(*given)->tickets.empty() && (*given)->tickets.size() <= Order::tickets_max);
+  if (const auto given = read_return(body); is_valid(given))
+    demand(given->tickets.size() <= Order::tickets_max);
+  if (const auto season = read_season_form(body, {}, {}); is_valid(season)) {
+    check_text(season->name, season_name_length_max);
+    demand(season->shows.size() >= Season::nights_min && !season->prices.empty() &&
+           season->shows.size() <= Season::nights_max);
+  }
+  if (const auto card = read_gift_card(body, {}); is_valid(card)) demand(card->value > Money{});
+  if (const auto code = read_gift_card_code(body); is_valid(code))
+    demand(gift_card_id(*code) == gift_card_id(" " + *code + "-"));
+}
+
 }  // namespace
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
@@ -59,6 +80,7 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     for (const GivenAnswer& answer : *answers) check_text(answer.value, Question::text_length_max);
   if (const auto receipt = read_receipt(body, {}); is_valid(receipt))
     demand(receipt->amount >= Money{} && receipt->tender != Tender::complimentary);
+  check_basket_forms(body);
   if (const auto moves = read_moves(body); is_valid(moves))
     demand(!moves->empty() && moves->size() <= Order::tickets_max);
   if (const auto details = read_invoice_details(body, {{}, "", "", "UTC"}); is_valid(details)) {

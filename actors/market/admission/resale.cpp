@@ -5,6 +5,7 @@
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
@@ -24,8 +25,9 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
   const auto decided = Ticket::decide(&pass.ticket, offer, call.market.now());
   if (!decided && decided.error() == Rejection::payment_disputed)
     co_return refusal_during(Ticket::Restriction::dispute);
-  if (!decided || (offer.by_payout && all_nodes_read_release_0_4())) co_return offer;
+  if (!decided) co_return offer;
   const auto order = co_await call.market.orders.get(pass.order, call.deadline());
+  co_await require_undisputed_sources(call, order);
   if (const auto restriction = restriction_of(*order.state, pass.id))
     co_return refusal_during(*restriction);
   const Order::Payment* payment = order.state->captured_payment();

@@ -200,6 +200,7 @@ CounterMovement movement_of(const OrderId&, const Order::State& order, std::size
   const CounterSale& sale = *payment.counter();
   CounterMovement movement{order.ended_at,    sale.member,    sale.tender,  index > 0,
                            payment.is_test(), order.places(), order.total()};
+  if (order.basket) movement.tickets = order.basket->tickets;
   if (!is_sale) {
     movement.at = payment.at;
     movement.tickets = 0;

@@ -120,13 +120,14 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   auto read = co_await contacts::supported_order(call, id);
   const Order::State& order = *read.state;
   if (order.status != Order::Status::complete || order.is_called_off ||
-      order.returned_tickets() == order.places())
+      (!order.gift_card && order.returned_tickets() == order.places()))
     co_return rejected_as(Rejection::mail_not_resendable, phrase("The order has no valid tickets"));
   if (order_of_guest(order.buyer) && order.contact.value_or(Contact{}).email.empty())
     co_return rejected_as(Rejection::mail_not_resendable,
                           phrase("The order has no e-mail address"));
   MailRequest again{MailKind::confirmation, order.buyer,   id.hex(),
                     order.ticket.title,     order.total(), order.places()};
+  if (order.gift_card) again.kind = MailKind::gift_card;
   if (all_nodes_read_release_0_5()) {
     again.is_repeat = true;
     if (call.caller.user == order.buyer) again.is_bulk = true;

@@ -36,7 +36,16 @@ Task<Seen<Order>> record_payback(Invocation call, OrderId id, RefundId refund) {
 }
 
 Task<Seen<Order>> move_deadline(Invocation call, OrderId id, TimeMs deadline) {
-  return reservations::ask_as_staff(std::move(call), id, Order::MoveDeadline{deadline});
+  const Order::Command move = Order::MoveDeadline{deadline};
+  auto moved = co_await reservations::ask_as_staff(call, id, move);
+  const SeasonNight* season = moved.state->season();
+  if (!season) co_return moved;
+  for (const OrderId& night : season->nights) {
+    const auto other = co_await attempt(call.market.orders.ask(night, move, call.ask_options()));
+    if (!other && std::holds_alternative<Failure>(other.error().why))
+      co_return tl::unexpected{other.error()};
+  }
+  co_return moved;
 }
 
 Task<Seen<Order>> set_answers(Invocation call, OrderId id, std::vector<GivenAnswer> given) {

@@ -58,6 +58,14 @@ inline void set_message(Refusal& refusal, const Phrase& message) {
   return refused;
 }
 
+// Names the field of the request that a rejection is about. It takes the place of the English text,
+// so the refusal must not go to a node of release 0.4.0.
+inline constexpr char field_mark = '\x1f';
+[[nodiscard]] inline tl::unexpected<Refusal> at_field(Refusal refusal, const std::string& field) {
+  if (std::holds_alternative<Rejection>(refusal.why)) refusal.detail = field_mark + field;
+  return tl::unexpected(std::move(refusal));
+}
+
 [[nodiscard]] inline bool is(const Refusal& refusal, Rejection rejection) {
   const auto* why = std::get_if<Rejection>(&refusal.why);
   return why && *why == rejection;

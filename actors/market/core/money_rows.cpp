@@ -12,8 +12,8 @@ namespace usher {
 
 std::string money_prefix(MoneyList list, const UserId& payee) {
   const std::string prefix(1, static_cast<char>(list));
-  const bool is_of_payee =
-      list == MoneyList::of_payee || list == MoneyList::at_counter || list == MoneyList::reserved;
+  const bool is_of_payee = list == MoneyList::of_payee || list == MoneyList::at_counter ||
+                           list == MoneyList::reserved || list >= MoneyList::sold_gift_cards;
   return is_of_payee ? prefix + owner_prefix(payee) : prefix;
 }
 
@@ -28,12 +28,14 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
     };
     const Balances balances{*payment.balances};
     const bool payee_owes = balances[LedgerAccount::receivable] != 0;
-    if (balances[LedgerAccount::owed] != 0 || payee_owes || books.needs_review)
+    if (balances[LedgerAccount::owed] != 0 || payee_owes || books.needs_review ||
+        unexplained_refunds(order) != Money{})
       add(MoneyList::debts, payment.at);
     for (const Dispute& dispute : payment.disputes)
       if (dispute.is_undecided())
         add(MoneyList::disputes, dispute.answer_by.value_or(dispute.changed_at));
-    if (balances[LedgerAccount::held] != 0 && books.hold) add(MoneyList::held, payment.at);
+    if (balances[LedgerAccount::held] != 0 && books.hold)
+      add(MoneyList::held, payment.basket() ? payment.basket()->charged_at : payment.at);
     if (balances[LedgerAccount::counter_owed] != 0 && order.has_ended())
       add(MoneyList::at_counter, payment.at);
     for (const Refund& refund : payment.refunds)
@@ -43,7 +45,11 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
         (payee_owes || (may_be_at_risk && share_at_risk(order, payment) != Money{})))
       add(MoneyList::of_payee, payment.at);
   }
-  if (order.pay_later() && !order.has_ended())
+  if (order.gift_card && order.captured_payment()) {
+    times[money_prefix(MoneyList::sold_gift_cards, order.gift_card->seller)] = -order.ended_at;
+    times[money_prefix(MoneyList::bought_gift_cards, order.buyer)] = -order.ended_at;
+  }
+  if (order.pay_later() && !order.has_ended() && (!order.season() || order.season()->is_last()))
     times[money_prefix(MoneyList::reserved, order.show.value().seller)] = order.deadline;
   if (const auto stranded = stranded_tickets(order); !stranded.empty())
     times[money_prefix(MoneyList::stranded, {})] = stranded.front().at;

@@ -65,6 +65,7 @@ struct MarketGauges : Gauges {
   RunningTotals* totals = nullptr;  // likewise
   std::function<void(const AccountKey&)> check_closing;                  // likewise, for accounts
   std::function<void(const OrderId&, const UserId&)> check_holder;       // for orders
+  std::function<void(const OrderId&)> tell_parts, follow_baskets;        // likewise
   std::function<void(const ProductionId&)> update_dates;                 // for productions
   std::function<void(const VoucherId&, const UsesToCheck&)> check_uses;  // and for vouchers
 };

@@ -70,7 +70,7 @@ std::string reference_prefix(const std::string& reference) {
 
 std::vector<std::string> references_of(const Order::Payment& payment) {
   // No webhook is about a plain sandbox charge, or a sale at the box office.
-  if (payment.counter() || payment.terms == PaymentTerms{} ||
+  if (payment.counter() || payment.basket() || payment.terms == PaymentTerms{} ||
       payment.terms == PaymentTerms{PaymentMode::sandbox})
     return {};
   std::vector<std::string> references{payment.id.hex()};
@@ -87,7 +87,7 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
     write_creation(by_buyer, state.placed_at, id);
     rows.push_back({view, by_buyer.take()});
   };
-  add_buyer(View::orders_by_buyer, state.buyer);
+  if (state.has_tickets()) add_buyer(View::orders_by_buyer, state.buyer);
   if (state.status != Order::Status::complete) {
     if (const UserId* pool = state.pool()) add_buyer(View::orders_by_pool, *pool);
   } else if (state.guest && state.show && state.show->counting && !state.is_free()) {
@@ -100,8 +100,9 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
   const bool is_paid = state.status == Order::Status::complete;
   if (state.show && is_paid)
     rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
-  if (state.show && (is_paid || state.pay_later())) add_seller_rows(id, state, rows);
-  if (!is_paid) return rows;
+  if ((state.show || !state.has_tickets()) && (is_paid || state.pay_later()))
+    add_seller_rows(id, state, rows);
+  if (!is_paid || !state.has_tickets()) return rows;
   const TicketReturn* returned = state.find_return(state.ticket.id);
   if (const UserId* payee = state.payee()) {
     ByteWriter by_payee;

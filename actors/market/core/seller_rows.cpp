@@ -11,8 +11,8 @@ std::string document_prefix(const UserId& seller, const std::string& number) {
 }
 
 void add_seller_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows) {
-  if (!order.counter() && !order.pay_later() && !order.show.value().tax_rate) return;
-  const UserId& seller = order.show.value().seller;
+  if (!order.counter() && !order.pay_later() && !(order.show && order.show->tax_rate)) return;
+  const UserId& seller = order.show ? order.show->seller : *order.payee();
   // `tie` orders the rows of one millisecond.
   const auto add = [&](View view, TimeMs at, std::size_t index, const std::string& tie = {}) {
     ByteWriter key;

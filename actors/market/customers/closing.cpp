@@ -70,6 +70,9 @@ activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
 activity::Step require_no_debt(Invocation call, UserId seller) {
   if (call.caller.is_operator || !all_nodes_read_release_0_4()) co_return {};
   const auto sums = co_await sums_of(call, seller, call.market.ledger.gateway().mode());
+  if (sums.all[LedgerAccount::gift_cards] < 0)
+    co_return rejected_as(Rejection::account_in_use,
+                          phrase("Some of your gift cards are not spent yet. Refund them first"));
   if (sums.all[LedgerAccount::receivable] + sums.all[LedgerAccount::payable] <= 0) co_return {};
   co_return rejected_as(Rejection::account_in_use,
                         phrase("You owe the shop money for refunds or chargebacks. Please contact "

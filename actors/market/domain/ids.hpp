@@ -17,6 +17,7 @@ using GiftId = Id<struct GiftTag>;
 using ShopFileId = Id<struct ShopFileTag>;
 using ShowId = Id<struct ShowTag>;  // its tickets have its slot
 using ProductionId = Id<struct ProductionTag>;
+using SeasonId = Id<struct SeasonTag>;
 using VoucherId = Id<struct VoucherTag>;
 using OrganisationId = Id<struct OrganisationTag>;  // in hex, it is the id of a seller
 

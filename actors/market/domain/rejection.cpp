@@ -166,6 +166,12 @@ std::string_view name_of(Rejection rejection) {
       return "not_payable_later";
     case Rejection::outside_entry_time:
       return "outside_entry_time";
+    case Rejection::basket_refused:
+      return "basket_refused";
+    case Rejection::unknown_gift_card:
+      return "unknown_gift_card";
+    case Rejection::invalid_season:
+      return "invalid_season";
     case Rejection::not_returnable:
       return "not_returnable";
     case Rejection::invitation_for_another:

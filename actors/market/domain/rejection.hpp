@@ -100,7 +100,11 @@ enum class Rejection : std::uint16_t {
   invalid_answer,  // Refusal::detail has the field
   not_payable_later,
   outside_entry_time,
+  // baskets, seasons and gift cards
+  basket_refused,
+  unknown_gift_card,
+  invalid_season,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::outside_entry_time; }
+constexpr Rejection last_of(Rejection) { return Rejection::invalid_season; }
 
 }  // namespace usher

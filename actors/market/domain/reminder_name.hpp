@@ -21,13 +21,14 @@ enum class ReminderName : std::uint8_t {
   follow_up = 21,     // a show has changed: go on until its tickets and orders have followed
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
   closing = 11,       // an account was closed: check it until nothing needs its address
-  check_holders = 12,  // a ticket came back: find out whether its holder still has an account
-  invitation = 13,     // an invitation to an organisation expires
-  pay_later = 14,      // remind the buyer of an order that is paid later, or end it
-  erase_answers = 15,  // the period for which an order keeps its answers is over
-  await_funds = 16,    // a refund waits until the shop's balance at the gateway covers it
-  update_dates = 22,   // a production has changed: go on until all its shows have followed
-  check_uses = 23,     // a code has reserved uses: find out how their orders ended
+  check_holders = 12,   // a ticket came back: find out whether its holder still has an account
+  invitation = 13,      // an invitation to an organisation expires
+  pay_later = 14,       // remind the buyer of an order that is paid later, or end it
+  erase_answers = 15,   // the period for which an order keeps its answers is over
+  await_funds = 16,     // a refund waits until the shop's balance at the gateway covers it
+  follow_baskets = 17,  // ask how a basket has ended, or tell a source what goes back to it
+  update_dates = 22,    // a production has changed: go on until all its shows have followed
+  check_uses = 23,      // a code has reserved uses: find out how their orders ended
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second

@@ -63,12 +63,14 @@ std::vector<std::string_view> subjects_of(const Record& record) {
     case RecordType::ticket_sold:
       return {"ticket:updated"};
     case RecordType::order_placed:
-      return {"order:created"};
+      return subject_if_published<Order::Placed>(record, "order:created");
     case RecordType::order_paid:
-      return {"payment:created"};
+      return subject_if_published<Order::Paid>(record, "payment:created");
     case RecordType::order_cancelled: {
       const auto event = decode_event<Order>(record.type, record.schema, record.payload);
       const auto* cancelled = event ? std::get_if<Order::Cancelled>(&*event) : nullptr;
+      if (cancelled && !is_published(key_of<Order>(record.stream).value_or(OrderId{}), *cancelled))
+        return {};
       if (cancelled && cancelled->reason == Order::Reason::expired)
         return {"expiration:complete", "order:cancelled"};
       return {"order:cancelled"};

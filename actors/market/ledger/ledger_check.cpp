@@ -47,7 +47,7 @@ void check_ledger(const ReplayedStates<Ticket>& tickets, const ReplayedStates<Or
       for (const Cover& cover : payment.books->covers) covers[cover.ticket] += cover.amount.minor;
       if (const auto& resale = payment.books->resale)
         covers[order.ticket.id] -= resale->withheld.minor;
-      if (payment.books->needs_review || is_applied(payment)) continue;
+      if (payment.books->needs_review || is_applied(payment) || !order.has_tickets()) continue;
 
       Money due = payment.books->unapplied.value_or(order.total());
       if (&payment == order.captured_payment()) {

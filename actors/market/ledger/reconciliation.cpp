@@ -287,7 +287,7 @@ PaymentDifferences GatewayLedger::compare(const OrderId& id, const Order::State&
   PaymentDifferences found;
   if (order.is_free()) return found;
   for (const Order::Payment& payment : order.payments) {
-    if (payment.counter()) continue;
+    if (payment.counter() || payment.basket()) continue;
     if (payment.mode() != scope_.mode && payment.mode() != PaymentMode::unrecorded) continue;
     note_payment(payment);
     PaymentComparison{*this, scope_, id, order, payment, found}.run();

@@ -72,7 +72,7 @@ struct UnpaidOrders {
     if (!stored || !stored->state) return false;
     const Order::State& order = *stored->state;
     const bool is_complete = order.status == Order::Status::complete;
-    if (is_complete && !order.is_free()) return true;
+    if ((is_complete && !order.is_free()) || !order.uses_allowance()) return true;
     const auto count = HoldCount::in(record.shard, 1, order.has_ended() ? 0 : order.places());
     const UserId* pool = is_complete ? nullptr : order.pool();
     if (pool) holds.push_back({HolderKey::of(*pool), count});

@@ -10,6 +10,7 @@
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/mail/basket_mail.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
@@ -87,26 +88,10 @@ void add_extras_and_terms(const Order::State& order, OrderNow& now) {
   now.has_invoice = terms->wants_invoice && order.show->tax_rate;
 }
 
-std::vector<std::string> seats_of(const Order::State& order, const Language& language) {
-  std::vector<std::string> seats;
-  if (!order.show) return seats;
-  std::map<std::string, std::size_t> standing;
-  for (const OrderedSeat& seat : order.show->tickets()) {
-    if (order.find_return(seat.ticket) || order.find_resale(seat.ticket)) continue;
-    if (seat.number.empty())
-      ++standing[seat.category];
-    else
-      seats.push_back(seat_text({0, 0, seat.section, seat.row, seat.number}, language));
-  }
-  if (seats.empty()) return seats;
-  for (const auto& [category, count] : standing)
-    seats.push_back(std::to_string(count) + " × " + category);
-  return seats;
-}
-
 OrderNow order_now(const Order::State& order) {
   OrderNow now;
   now.is_called_off = order.is_called_off;
+  now.is_gift_card = order.gift_card.has_value();
   now.is_lost = order.is_lost.has_value();
   now.is_at_counter = order.counter() != nullptr;
   now.repays_reseller = order.resale && !order.resale->by_payout;
@@ -123,9 +108,10 @@ OrderNow order_now(const Order::State& order) {
     now.owed.minor -= balances_of(order, payment)[LedgerAccount::owed];
   }
   now.withheld = withheld_of(order);
-  now.is_undone = std::ranges::all_of(order.items(), [&](const LineItem& item) {
-    return is_passed_on(order, item.ticket) && !order.find_return(item.ticket)->void_reason;
-  });
+  now.is_undone =
+      order.has_tickets() && std::ranges::all_of(order.items(), [&](const LineItem& item) {
+        return is_passed_on(order, item.ticket) && !order.find_return(item.ticket)->void_reason;
+      });
   if (order.captured_payment()) {
     for (const LineItem& item : order.items()) {
       if (order.is_extra(item.ticket)) continue;
@@ -147,6 +133,23 @@ OrderNow order_now(const Order::State& order) {
 
 }  // namespace
 
+std::vector<std::string> seats_of(const Order::State& order, const Language& language) {
+  std::vector<std::string> seats;
+  if (!order.show) return seats;
+  std::map<std::string, std::size_t> standing;
+  for (const OrderedSeat& seat : order.show->tickets()) {
+    if (order.find_return(seat.ticket) || order.find_resale(seat.ticket)) continue;
+    if (seat.number.empty())
+      ++standing[seat.category];
+    else
+      seats.push_back(seat_text({0, 0, seat.section, seat.row, seat.number}, language));
+  }
+  if (seats.empty()) return seats;
+  for (const auto& [category, count] : standing)
+    seats.push_back(std::to_string(count) + " × " + category);
+  return seats;
+}
+
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
                           Language language) {
   MailFacts facts;
@@ -157,12 +160,24 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
       request.kind != MailKind::gift) {
     const auto read = co_await attempt(call.market.orders.get(*about, call.deadline()));
     if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+    if (read && request.kind == MailKind::basket_confirmation)
+      co_return co_await facts_of_basket(call, request, *read, currency, language);
     if (read) order = read->state;
   }
   if (order) facts.order = order_now(*order);
+  if (order && request.kind == MailKind::gift_card) {
+    facts.tickets = co_await printable_gift_card(call, *order, currency, language);
+    co_return facts;
+  }
   if (order && (request.kind == MailKind::confirmation || asks_to_pay(request.kind)))
     facts.order.seats = seats_of(*order, language);
   auto show_id = show_of_mail(request.kind, *about, order.get());
+  const bool is_about_renewal =
+      asks_to_pay(request.kind) || request.kind == MailKind::reservation_lapsed;
+  if (order && order->season() && is_about_renewal) {
+    facts.order.season_nights = order->season()->nights.size();
+    facts.order.due = request.amount;
+  }
   if (request.kind == MailKind::gift) {
     const auto offered = co_await attempt(tickets_of_gift(call, GiftId{about->bytes()}));
     if (offered) show_id = only_show_of(*offered);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/printed_tickets.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -19,7 +20,12 @@ struct MailFacts {
   std::optional<ShowMessage> message;  // unless a takedown has removed it
   std::string seat = {};               // if the mail is about one ticket with a seat
   bool is_on_resale = false;           // a ticket that has come back
+  BasketNow basket = {};
 };
+
+// Those that the order still has.
+[[nodiscard]] std::vector<std::string> seats_of(const Order::State& order,
+                                                const Language& language);
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
                           Language language = {});

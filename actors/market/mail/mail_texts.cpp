@@ -2,6 +2,7 @@
 
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/mail/account_texts.hpp"
+#include "actors/market/mail/basket_mail.hpp"
 #include "actors/market/mail/letter.hpp"
 #include "actors/market/mail/mime.hpp"
 
@@ -128,7 +129,16 @@ class OrderLetter : Letter {
               line("A free ticket for \"{name}\" was taken back, and its code no longer works.") +
                   order_link()};
     std::string body;
-    if (request_.is_counter_money)
+    if (request_.is_by_basket)
+      body = request_.is_counter_money
+                 ? line(
+                       "The box office pays you back {amount} for \"{name}\". What you paid with a "
+                       "gift card goes back to that card.")
+                 : line(
+                       "{amount} for \"{name}\" goes back the way that you paid: first to any gift "
+                       "card that you used, and then to your card.\nYour bank may take several "
+                       "days to show it.");
+    else if (request_.is_counter_money)
       body = line("The seller has paid you back {amount} for \"{name}\".");
     else if (details_.is_at_counter)
       body = line("{amount} for \"{name}\" was paid back at the box office.");
@@ -185,10 +195,15 @@ class OrderLetter : Letter {
         "rest.");
   }
 
+  [[nodiscard]] std::string gift_card_line() const {
+    if (!request_.is_by_basket) return {};
+    return line("If you paid with a gift card, the money goes back to that card first.");
+  }
+
   [[nodiscard]] MailText cancellation() const {
     return {say("Cancelled: {title}"),
             line("\"{name}\" has been cancelled, and its tickets are no longer valid.") +
-                repayment_line() +
+                repayment_line() + gift_card_line() +
                 link(details_.is_taken_down ? own_page("/orders") : "/shows/" + request_.about)};
   }
 
@@ -238,6 +253,15 @@ class OrderLetter : Letter {
   [[nodiscard]] MailText reservation() const {
     const bool is_reminder = request_.kind == MailKind::payment_reminder;
     const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
+    const std::string deadline = language_.time_with_zone(details_.order.pay_by, zone);
+    if (details_.order.season_nights > 0)
+      return {say("Renew your season: {title}"),
+              line("We are holding your seats on all {text} dates of \"{name}\", total {amount}.",
+                   std::to_string(details_.order.season_nights)) +
+                  seat_lines() + number_line() +
+                  line("Please renew by {text}, or the seats go on sale.", deadline) +
+                  line("You can pay at the box office, or by card with the link below.") +
+                  url(own_page("/orders/" + request_.about))};
     return {is_reminder ? say("Your reservation is not paid yet: {title}")
                         : say("Your reservation: {title}"),
             line("We are holding {count, plural, one {# ticket} other {# tickets}} for \"{name}\" "
@@ -248,7 +272,7 @@ class OrderLetter : Letter {
                      : "") +
                 line("Please pay by {text}, or the reservation ends. You get your tickets when "
                      "your payment has arrived.",
-                     language_.time_with_zone(details_.order.pay_by, zone)) +
+                     deadline) +
                 transfer_lines() +
                 line("You can pay at the box office, or by card with the link below.") +
                 (details_.order.has_invoice ? line("The link also has your invoice.") : "") +
@@ -680,6 +704,9 @@ MailText OrderLetter::text() const {
     case MailKind::operator_added:
     case MailKind::operator_removed:
       return account_text(request_, details_);
+    case MailKind::basket_confirmation:
+    case MailKind::gift_card:
+      return basket_text(request_, details_);
     case MailKind::transfer_sent:
       break;
   }

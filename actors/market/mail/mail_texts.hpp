@@ -45,10 +45,26 @@ struct OrderNow {
   std::vector<std::pair<std::string, std::uint64_t>> extras = {};  // with their quantities
   std::vector<std::string> seats = {};  // that it still has, in the recipient's language
   bool has_invoice = false;
+  bool is_gift_card = false;
+  std::size_t season_nights = 0;  // of a renewal
   // Of an order that is paid later.
   TimeMs pay_by = 0;
   Money due = {};  // by transfer
   std::optional<BankAccount> bank = {};
+};
+
+struct BasketNow {
+  struct Order {
+    OrderId id;
+    Occasion occasion;
+    std::vector<std::string> seats;
+    std::string page;  // its path, with a guest's token
+    bool is_cancelled = false;
+  };
+  std::vector<Order> orders = {};
+  bool is_exchange = false;
+  std::string from_gift_cards = {};  // these two have their currency, or are empty
+  std::string excess = {};
 };
 
 struct MailDetails {
@@ -78,6 +94,7 @@ struct MailDetails {
   std::string due = {};  // likewise
   std::string resale_fee = {};
   bool is_confirmed = false;  // the recipient's address
+  BasketNow basket = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -274,6 +274,7 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
        asks_to_pay(request.kind)) &&
       facts.overtaken == Overtaken::otherwise)
     co_return finished(MailOutcome::obsolete);
+  if (facts.order.is_gift_card) request.title = language.say("Gift card");
   if (request.kind == MailKind::resale_restated) request.amount = facts.order.withheld;
   if (request.kind == MailKind::message && !facts.message)
     co_return finished(MailOutcome::obsolete);
@@ -291,8 +292,11 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   if (request.kind == MailKind::order_claimed && is_own_address && recipient->account.is_proved)
     co_return finished(MailOutcome::obsolete);
   // Tickets that a guest has just paid for are never held back, whatever others have caused.
-  const bool is_paid_for = request.kind == MailKind::confirmation && !request.is_repeat &&
-                           request.amount > Money{} && !facts.order.is_at_counter;
+  const bool confirms = request.kind == MailKind::confirmation ||
+                        request.kind == MailKind::basket_confirmation ||
+                        request.kind == MailKind::gift_card;
+  const bool is_paid_for =
+      confirms && !request.is_repeat && request.amount > Money{} && !facts.order.is_at_counter;
   const BudgetedMail budgeted{name.text,
                               (recipient->account.confirmed && is_own_address) || is_paid_for,
                               request.kind, request.is_repeat.has_value()};
@@ -361,6 +365,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.overtaken = facts.overtaken;
   details.is_on_resale = facts.is_on_resale;
   details.order = facts.order;
+  details.basket = facts.basket;
   if (request.kind == MailKind::refund_returned) {
     details.refunded = language.amount(facts.order.refunded, options_.currency);
     details.owed = language.amount(facts.order.owed, options_.currency);
@@ -375,8 +380,9 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     details.show_id = facts.show->id.hex();
     details.organizer = facts.show->organizer;
     details.message = facts.message;
-    // The recipient knows the show by the title that was removed.
-    if (facts.show->is_taken_down) details.occasion->title = request.title;
+    // The recipient knows the show by the title that was removed, and a renewal by its season.
+    if (facts.show->is_taken_down || facts.order.season_nights > 0)
+      details.occasion->title = request.title;
   }
   const MailText text = mail_text(request, details);
   std::string calendar;

@@ -4,6 +4,7 @@
 #include "actors/market/admission/entry.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/identity/identity_service.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -111,6 +112,23 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
   const auto brand = co_await attempt(call.market.identity.brand(call));
   for (PrintedTicket& page : pages) page.brand = brand.value_or(nullptr);
   co_return pages;
+}
+
+Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::State card,
+                                                     Currency currency, Language language) {
+  const GiftCard& terms = card.gift_card.value();
+  PrintedTicket page{language.say("Gift card"),
+                     terms.code,
+                     {{language.say("Value"), language.amount(card.total(), currency)},
+                      {language.say("Code"), terms.code}}};
+  const auto seller = co_await name_of_seller(call, terms.seller);
+  if (!seller.empty()) page.facts.push_back({language.say("Seller"), seller});
+  page.note = language.say(
+      "Enter this code when you pay for tickets, or show it at the box office. It does not expire, "
+      "and can be spent in parts. Whoever has it can spend it.");
+  const auto brand = co_await attempt(call.market.identity.brand(call));
+  page.brand = brand.value_or(nullptr);
+  co_return std::vector<PrintedTicket>(1, page);
 }
 
 }  // namespace usher

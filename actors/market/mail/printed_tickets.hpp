@@ -6,6 +6,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/language/language.hpp"
 #include "actors/market/mail/printing/ticket_pdf.hpp"
@@ -17,6 +18,10 @@ namespace usher {
 Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
                                                    std::variant<OrderId, TicketId> id,
                                                    Currency currency, Language language);
+
+// One page, for a paid card. The caller has checked who asks.
+Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::State card,
+                                                     Currency currency, Language language);
 
 [[nodiscard]] std::string seat_text(const Ticket::Seat& seat, const Language& language);
 

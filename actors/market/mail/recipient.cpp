@@ -163,7 +163,7 @@ Task<Order::GatewayCall> with_addresses(Invocation call, Order::GatewayCall inte
   const auto sale = co_await read_sale(call.market, intent.order, call.deadline());
   const Order::State& order = *sale.order.state;
   intent.buyer_address = order.contact.value_or(Contact{}).email;
-  if (!order_of_guest(intent.buyer))
+  if (!order_of_guest(intent.buyer) || order.basket)
     intent.buyer_address = co_await address_for(call, MailKind::payment_returned, intent.buyer);
   // Without payouts, a payment does not record its seller when it starts.
   intent.payment.books->payee = sale.seller;

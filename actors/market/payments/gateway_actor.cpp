@@ -237,6 +237,9 @@ class Gateway {
   void on(const OrderId&, const Order::AskClearing&) {}
   void on(const OrderId&, const Order::CheckHolder&) {}
   void on(const OrderId&, const Order::TellVoucher&) {}
+  void on(const OrderId&, const Order::TellParts&) {}
+  void on(const OrderId&, const Order::FollowBaskets&) {}
+  void on(const OrderId&, const Order::DropSeason&) {}
   void on(const OrderId&, const Order::GatewayCall&) {}  // the scheduler's
 
   void ask_for(Question question) {

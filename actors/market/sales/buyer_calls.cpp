@@ -74,7 +74,7 @@ struct PlaceOrder {
           co_await claim(market, {wanted.key, call.deadline()}, hold.order.bytes());
       hold.order = OrderId{claimed.id};
     }
-    const bool is_for_guest = hold.guest || hold.counter;
+    const bool is_for_guest = hold.guest || (hold.counter && hold.buyer.text.empty());
     if (is_for_guest) hold.buyer = guest_of(hold.order);
     auto placed = co_await attempt(allocate(call, wanted.show, hold, wanted.code));
     // Few shows ask for it, so the account is only read then.
@@ -121,6 +121,7 @@ struct Pay {
     }
     Order::StartPayment start{wanted.payment, call.user(), std::move(wanted.token)};
     if (wanted.has_proof) start.has_proof = true;
+    if (wanted.has_parts_prepared) start.has_parts_prepared = true;
     call.step_ms = request.wait_ms;
     auto order = co_await market.orders.pay(wanted.order, std::move(start), call.ask_options());
     co_return PaymentReply{wanted.payment, std::move(order)};

@@ -43,6 +43,7 @@ struct PaymentRequest {
   std::optional<OnceKey> key;
   bool must_be_known = false;  // a new payment is rejected as too_many_declines
   bool has_proof = false;      // see OrderCounting
+  bool has_parts_prepared = false;
 };
 struct PaymentReply {
   PaymentId payment;

@@ -105,7 +105,8 @@ Callback<Seen<Order>> CafOrders::with_ticket(OrderId id, TimeMs deadline,
                                              Callback<Seen<Order>> done) const {
   return [&runtime = door_.runtime(), id, deadline = KeptDeadline{deadline, now()},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
-    if (!answer || !answer->state->has_ended()) return done(std::move(answer));
+    if (!answer || !answer->state->has_ended() || !answer->state->has_tickets())
+      return done(std::move(answer));
     if (answer->state->awaits_clearing())
       return when_cleared(runtime, id, *answer, deadline.seen_at(runtime.clock.now_ms()),
                           std::move(done));

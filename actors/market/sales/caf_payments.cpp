@@ -21,6 +21,7 @@
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_queries.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/sales/upgrade_checks.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -69,7 +70,7 @@ Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadl
   if (restriction_of(*earlier.state, id))
     co_return rejected_as(Rejection::ticket_withdrawn,
                           phrase("This ticket cannot be resold at present. Nothing was charged"));
-  co_return {};
+  co_return co_await require_undisputed_sources(call, earlier);
 }
 
 Task<Order::StartPayment> if_offer_stands(Market& market, OrderId id, Order::StartPayment start,
@@ -200,7 +201,7 @@ Task<Seen<Order>> CafPayments::sync(PaymentLocation payment, SyncTopic topic, Ti
     const Order::Payment* found = seen.state->find_payment(payment.payment);
     if (!found) co_return rejected_as(Rejection::not_found);
     const auto endpoint = read_for(*found, topic);
-    if (!endpoint || seen.state->is_free() || found->counter()) co_return seen;
+    if (!endpoint || seen.state->is_free() || found->counter() || found->basket()) co_return seen;
     // The books decide what a refund or a dispute means, and name the payee who is told.
     const bool lacks_books =
         !found->books ||

@@ -35,6 +35,10 @@ class CafPayments final : public PaymentService {
   // Completes the command with the terms that apply now.
   Task<Order::StartPayment> add_terms(OrderId order, Order::StartPayment start, TimeMs deadline);
 
+  [[nodiscard]] PayoutRules payout_rules() const override {
+    return {options_.payouts, options_.holds_payouts, options_.fee_basis_points,
+            options_.payout_delay_ms};
+  }
   Task<Seen<Order>> refund(OrderId order, RefundRequest request, TimeMs deadline) override;
   Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) override;
   Task<PaymentLocation> locate(std::string reference, std::optional<OrderId> likely_order,

@@ -72,20 +72,26 @@ Task<> complete_additions(Invocation call, OrderRequest& wanted) {
   const auto invoicer = co_await attempt(call.market.invoices.get(show.seller, call.deadline()));
   if (!invoicer && !is(invoicer.error(), Rejection::not_found))
     co_return tl::unexpected{invoicer.error()};
-  if (invoicer) later->bank = invoicer->state->bank.as_optional();
+  // A transfer would name only one night of a season.
+  if (invoicer && !wanted.additions.basket_terms) later->bank = invoicer->state->bank.as_optional();
   later->mode = call.market.ledger.gateway().mode();
   co_return {};
+}
+
+OrderId id_for(const Invocation& call, const Checkout& checkout) {
+  return checkout.id ? *checkout.id
+                     : call.market.ids.new_order_id(checkout.wanted.show_id().slot());
 }
 
 Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   const ShowId show = checkout.wanted.show_id();
   const bool queues =
       !is_resale && !(checkout.code && checkout.code->opens_presale(call.market.now()));
-  ShowOrderRequest request{show,
-                           {call.market.ids.new_order_id(show.slot()), call.user(),
-                            std::move(checkout.wanted.items), checkout.hold_ms},
-                           checkout.once.key,
-                           std::move(checkout.code)};
+  ShowOrderRequest request{
+      show,
+      {id_for(call, checkout), call.user(), std::move(checkout.wanted.items), checkout.hold_ms},
+      checkout.once.key,
+      std::move(checkout.code)};
   if (!checkout.wanted.additions.empty())
     request.hold.additions = std::move(checkout.wanted.additions);
   request.hold.guest = std::move(checkout.guest);
@@ -107,27 +113,6 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
 bool may_be_a_seat(const Refusal& refusal) {
   return is(refusal, Rejection::ticket_in_show) ||
          (is(refusal, Rejection::not_found) && all_nodes_read_shows());
-}
-
-Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
-  if (!checkout.wanted.additions.empty()) co_await complete_additions(call, checkout.wanted);
-  if (checkout.guest || !checkout.wanted.names_one_ticket())
-    co_return co_await order_from_show(call, std::move(checkout));
-  const TicketId ticket = *checkout.wanted.items.front().ticket;
-  auto reserved = co_await attempt(
-      reserve_ticket(call.market, ticket, call.user(), checkout.hold_ms, checkout.once));
-  if (!reserved && may_be_a_seat(reserved.error())) {
-    const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
-    co_return co_await order_from_show(call, std::move(checkout), is_resale);
-  }
-  if (!reserved) co_return tl::unexpected{reserved.error()};
-  const OrderId id = reserved->order;
-  if (reserved->is_allocated || checkout.wants_whole_order) {
-    const auto order = co_await attempt(read_own_order(call, id));
-    if (order) co_return PlacedOrder{id, *order};
-    if (reserved->is_allocated) co_return tl::unexpected{order.error()};
-  }
-  co_return PlacedOrder{id, *std::move(reserved)};
 }
 
 // A guest has one allowance. An account has its own, and that of its pool.
@@ -199,6 +184,27 @@ Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, 
   return make_once(market, std::move(once), Reserving{market, ticket, std::move(buyer), hold_ms});
 }
 
+Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
+  if (!checkout.wanted.additions.empty()) co_await complete_additions(call, checkout.wanted);
+  if (checkout.guest || !checkout.wanted.names_one_ticket())
+    co_return co_await order_from_show(call, std::move(checkout));
+  const TicketId ticket = *checkout.wanted.items.front().ticket;
+  auto reserved = co_await attempt(
+      reserve_ticket(call.market, ticket, call.user(), checkout.hold_ms, checkout.once));
+  if (!reserved && may_be_a_seat(reserved.error())) {
+    const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
+    co_return co_await order_from_show(call, std::move(checkout), is_resale);
+  }
+  if (!reserved) co_return tl::unexpected{reserved.error()};
+  const OrderId id = reserved->order;
+  if (reserved->is_allocated || checkout.wants_whole_order) {
+    const auto order = co_await attempt(read_own_order(call, id));
+    if (order) co_return PlacedOrder{id, *order};
+    if (reserved->is_allocated) co_return tl::unexpected{order.error()};
+  }
+  co_return PlacedOrder{id, *std::move(reserved)};
+}
+
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
   if (!checkout.guest && !checkout.standing.is_unproved() && !HoldLimits::are_on(call.market.rules))
     return hold_places(call, std::move(checkout));
@@ -210,10 +216,8 @@ Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter 
   co_await show_summary_for(call, Action::sell_at_counter, show);
   co_await complete_additions(call, checkout.wanted);
   ShowOrderRequest request{show,
-                           {call.market.ids.new_order_id(show.slot()),
-                            {},
-                            std::move(checkout.wanted.items),
-                            checkout.hold_ms},
+                           {id_for(call, checkout), checkout.buyer.value_or(UserId{}),
+                            std::move(checkout.wanted.items), checkout.hold_ms},
                            checkout.once.key,
                            std::move(checkout.code)};
   if (!checkout.wanted.additions.empty())
@@ -283,9 +287,10 @@ static Task<PaymentResult> pay_within_limits(Invocation call, PaymentAttempt wan
         market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
     if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
       co_return tl::unexpected{allowed.error()};
-    PaymentRequest request{
-        wanted.order, wanted.payment, wanted.token, wanted.terms, key, /*must_be_known=*/!allowed,
-        has_proof};
+    PaymentRequest request{wanted.order, wanted.payment,
+                           wanted.token, wanted.terms,
+                           key,          /*must_be_known=*/!allowed,
+                           has_proof,    wanted.has_parts_prepared};
     const auto paid = co_await attempt(pay_at_leader(call, std::move(request), wanted.wait_ms));
     if (allowed)
       market.declines.end_attempt(

@@ -58,6 +58,8 @@ struct Checkout {
   CallerStanding standing = {};
   std::vector<std::uint64_t> ties = {};  // see Allocator::Hold
   std::optional<UserId> queued_as = {};  // the visitor whose turn an account uses
+  std::optional<OrderId> id = {};        // of an order for a show, if it is known already
+  std::optional<UserId> buyer = {};      // the account that the box office orders for
 };
 
 struct PlacedOrder {
@@ -68,8 +70,10 @@ struct PlacedOrder {
 // A show's places need admission by its waiting room, unless they are on resale or in a presale.
 // That and the buyer's HoldLimits do not apply if the request repeats a placed order.
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
-// For a member who may sell at the counter. The buyer is a guest. `once` and `code` are used as in
-// place_order. With OrderAdditions::pay_later, it is a reservation.
+// The same without the buyer's HoldLimits, for the further nights of a season.
+Task<PlacedOrder> hold_places(Invocation call, Checkout checkout);
+// For a member who may sell at the counter. The buyer is usually a guest. `once` and `code` are
+// used as in place_order. With OrderAdditions::pay_later, it is a reservation.
 Task<PlacedOrder> sell_at_counter(Invocation call, Checkout checkout, AtCounter counter);
 
 struct WantedPlace {
@@ -95,6 +99,7 @@ struct PaymentAttempt {
   DurationMs wait_ms = 0;  // for the gateway
   std::optional<ShopFileId> terms = {};
   CallerStanding standing = {};
+  bool has_parts_prepared = false;  // of a basket
 };
 
 struct PaymentResult {

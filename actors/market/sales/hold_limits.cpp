@@ -61,7 +61,7 @@ struct RecentHolds {
     const auto take = [&](const Row& row, const RowState<Order>& found) {
       const Order::State& order = found.state;
       is_past = order.placed_at < since;
-      if (is_past || is_kept(order) || order.is_called_off) return;
+      if (is_past || is_kept(order) || order.is_called_off || !order.uses_allowance()) return;
       page.rows.push_back({order.placed_at, order.places(), !order.has_ended()});
       scan.add_entry(row.key);
     };

@@ -1,6 +1,7 @@
 #include "actors/market/sales/order_access.hpp"
 
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
@@ -9,7 +10,8 @@
 namespace usher {
 
 Action OrderSale::refund_action() const {
-  if (order.state->counter()) return Action::sell_at_counter;
+  const Order::Payment* payment = order.state->captured_payment();
+  if (payment && counter_tender(*payment)) return Action::sell_at_counter;
   const auto& resale = order.state->resale;
   return resale && resale->by_payout ? Action::refund_resale : Action::refund_sale;
 }

@@ -12,7 +12,7 @@ static constexpr Order::PaymentStatus last_of(Order::PaymentStatus) {
   return Order::PaymentStatus::unapplied;
 }
 static constexpr Order::Verdict last_of(Order::Verdict) { return Order::Verdict::refunded; }
-static constexpr ReminderName last_of(ReminderName) { return ReminderName::await_funds; }
+static constexpr ReminderName last_of(ReminderName) { return ReminderName::follow_baskets; }
 static constexpr Order::Instruction last_of(Order::Instruction) {
   return Order::Instruction::accept;
 }

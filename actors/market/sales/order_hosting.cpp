@@ -7,6 +7,7 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
@@ -84,6 +85,13 @@ bool is_announced(const Order::State& order, const Order::Payment& payment, cons
     return refund.origin != Refund::Origin::manual &&
            !payment.has_dispute_in(Dispute::Status::won) &&
            std::ranges::none_of(payment.refunds, &Refund::has_bounced);
+  // The order that a basket has paid tells of its refund, and so do exchanges and returns.
+  const bool passes_money_on =
+      order.basket || (!order.gift_card && !contributions_of(payment).empty());
+  if (passes_money_on && &payment == order.captured_payment() && refund.attempt &&
+      refund.origin != Refund::Origin::manual &&
+      std::ranges::none_of(payment.refunds, &Refund::has_bounced))
+    return true;
   return refund.origin == Refund::Origin::resale || refund.origin == Refund::Origin::holder ||
          (order.is_called_off && refund.amount == Money{});
 }
@@ -101,6 +109,31 @@ void tell_of_bounce(MailBatch& mail, const OrderId& id, const Order::State& orde
   const bool is_missing =
       refund.origin == Refund::Origin::dashboard && refundable(order, payment) != Money{};
   if (is_owed || is_missing) mail.add(std::move(request));
+}
+
+void note_basket(MailRequest& request, const BasketPayment& paid) {
+  request.is_by_basket = true;
+  if (paid.counter) request.is_counter_money = true;
+}
+
+// One mail confirms all orders of a basket, and a gift card has its own.
+void tell_of_purchase(MailBatch& mail, const OrderId& id, const Order::State& order) {
+  MailRequest request{MailKind::confirmation, order.buyer,   id.hex(),
+                      order.ticket.title,     order.total(), order.places()};
+  if (const auto& basket = order.basket) {
+    const bool buys_nothing =
+        std::ranges::count(basket->parts, BasketPart::Kind::order, &BasketPart::kind) == 0;
+    if (!buys_nothing && basket->tickets == 0) return;
+    request.kind = buys_nothing ? MailKind::refund : MailKind::basket_confirmation;
+    request.amount = buys_nothing ? basket->excess() : basket->sum_of(BasketPart::Kind::order);
+    request.quantity = basket->tickets;
+    note_basket(request, basket->for_orders);
+  } else if (order.gift_card) {
+    request.kind = MailKind::gift_card;
+  } else if (order.captured_payment()->basket()) {
+    return;
+  }
+  mail.add(std::move(request));
 }
 
 void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& before,
@@ -123,6 +156,7 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
       MailRequest request{MailKind::refund, after.buyer, id.hex(), after.ticket.title,
                           refund.amount};
       if (payment.counter() && after.pay_later()) request.is_counter_money = true;
+      if (payment.basket()) note_basket(request, *payment.basket());
       if (refund.origin == Refund::Origin::manual && payment.books) request.by_operator = true;
       mail.add(std::move(request));
     }
@@ -175,6 +209,8 @@ MailRequest cancellation_notice(const Order::State& order) {
                      order.ticket.title, disputed_of(order)};
   if (order.pay_later() && std::ranges::any_of(order.payments, &Order::Payment::counter))
     notice.is_counter_money = true;
+  if (const Order::Payment* paid = order.captured_payment(); paid && paid->basket())
+    note_basket(notice, *paid->basket());
   return notice;
 }
 
@@ -182,8 +218,11 @@ MailRequest cancellation_notice(const Order::State& order) {
 // when the deadline or the amount changes.
 void tell_of_reservation(MailBatch& mail, const OrderId& id, const Order::State* before,
                          const std::vector<Order::Event>& events, const Order::State& order) {
+  const SeasonNight* season = order.season();
+  if (season && !season->is_last()) return;
   const auto add = [&](MailKind kind) {
-    mail.add({kind, order.buyer, id.hex(), order.ticket.title, order.total(), order.places()});
+    mail.add({kind, order.buyer, id.hex(), season ? season->name : order.ticket.title,
+              season ? season->total : order.total(), order.places()});
   };
   const bool is_reachable = !order_of_guest(order.buyer) || !guests_address(order).empty();
   if (!is_reachable || order.is_free()) return;
@@ -278,7 +317,9 @@ void tell_new_address(MailBatch& mail, const OrderId& id, const std::string& for
   if (!former.empty() && mailbox_name(former) != mailbox_name(guests_address(order)) &&
       keeps_a_ticket(order))
     mail.add({MailKind::tickets_redirected, order.buyer, id.hex(), title}, former);
-  if (order.is_called_off)
+  if (order.gift_card)
+    tell_of_purchase(mail, id, order);
+  else if (order.is_called_off)
     mail.add(cancellation_notice(order));
   else if (keeps_a_ticket(order))
     mail.add(std::move(again));
@@ -311,7 +352,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                            const Order::State* before, const std::vector<Order::Event>& events,
                            const Order::State& order, Derived& out) {
   // A reservation that is paid by card may be disputed, of which its seller is told.
-  if ((order.counter() || (order.is_from_box_office() && !order.captured_payment())) &&
+  const Order::Payment* sale = order.captured_payment();
+  if ((sale ? counter_tender(*sale).has_value() : order.is_from_box_office()) && !order.basket &&
       order_of_guest(order.buyer) && guests_address(order).empty())
     return;
   MailBatch mail{context, out, id};
@@ -351,7 +393,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
         gone && gone->returned.void_reason && !gone->returned.relisted)
       ++voided;
     if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off && !is_undone)
-      mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
+      tell_of_purchase(mail, id, order);
     if (std::holds_alternative<Order::Paid>(event) && order.resale && !order.is_called_off)
       mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});
     if (std::holds_alternative<Order::CalledOff>(event) && order.show)
@@ -360,7 +402,9 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const auto* ended = std::get_if<Order::Cancelled>(&event)) {
       MailRequest request{MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity};
       if (ended->reason == Order::Reason::by_operator) request.by_operator = true;
-      if (request.by_operator || ended->reason == Order::Reason::by_seller)
+      const bool was_announced =
+          order.has_tickets() && (order.pay_later() || !order.is_from_box_office());
+      if (was_announced && (request.by_operator || ended->reason == Order::Reason::by_seller))
         mail.add(std::move(request));
     }
   }
@@ -393,6 +437,13 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
         .check_holder(id, check->holder);
   if (const auto* tell = std::get_if<Order::TellVoucher>(&effect))
     return outbox.tell<Voucher>(tell->voucher, Voucher::Settle{tell->attempt, tell->is_used});
+  const auto& hooks = static_cast<const MarketGauges&>(outbox.runtime().gauges);
+  if (std::holds_alternative<Order::TellParts>(effect)) return hooks.tell_parts(id);
+  if (std::holds_alternative<Order::FollowBaskets>(effect)) return hooks.follow_baskets(id);
+  if (const auto* season = std::get_if<Order::DropSeason>(&effect)) {
+    for (const OrderId& night : season->nights) outbox.tell<Order>(night, Order::DropNight{});
+    return;
+  }
   AskGateway ask{id, effect};
   if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
   if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;

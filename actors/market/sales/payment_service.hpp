@@ -31,9 +31,19 @@ struct PaymentLocation {
   PaymentId payment;
 };
 
+// How the shop pays its sellers.
+struct PayoutRules {
+  bool pays_out = false;
+  bool holds = false;  // otherwise the gateway pays them at once
+  std::int64_t fee_basis_points = 0;
+  DurationMs delay_ms = 0;
+};
+
 class PaymentService {
  public:
   virtual ~PaymentService() = default;
+
+  [[nodiscard]] virtual PayoutRules payout_rules() const { return {}; }
 
   // Answers when the gateway has, or shortly after the deadline with the refund still `requested`.
   // If the tickets are refunded already it succeeds, and the order has no refund with this id.

@@ -13,7 +13,7 @@ Task<> end_resale_offers(Market& market, OrderId id, Seen<Order> order, Order::R
                          TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
   const Order::State& before = *order.state;
-  const auto after = after_refund(before, refund, market.now());
+  const auto after = after_command(before, refund, market.now());
   if (!after) co_return rejected_as(after.error());
 
   // All tickets are read first, so that a reserved one does not cost the others their offers.

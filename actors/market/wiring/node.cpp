@@ -29,6 +29,7 @@
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/sales/hold_limits.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
@@ -138,6 +139,8 @@ struct Node::Impl {
     gauges.totals = &totals;
     gauges.check_closing = std::bind_front(&Impl::check_closing, this);
     gauges.check_holder = std::bind_front(&Impl::look_up_holder, this);
+    gauges.tell_parts = std::bind_front(&Impl::run_for_order, this, tell_parts);
+    gauges.follow_baskets = std::bind_front(&Impl::run_for_order, this, follow_baskets);
     gauges.update_dates = std::bind_front(&Impl::resume_dates, this);
     gauges.check_uses = std::bind_front(&Impl::settle_uses, this);
     gauges.delivery.log = &remote_log;
@@ -171,6 +174,9 @@ struct Node::Impl {
   }
   void look_up_holder(const OrderId& order, const UserId& holder) {
     check_holder(background_call(), order, holder).start([](const auto&) {});
+  }
+  void run_for_order(Task<> (*use_case)(Invocation, OrderId), const OrderId& order) {
+    use_case(background_call(), order).start([](const auto&) {});
   }
   void resume_dates(const ProductionId& production) {
     update_dates(background_call(), production).start([](const auto&) {});

@@ -16,7 +16,8 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
         ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
         ReminderName::follow_up, ReminderName::clear, ReminderName::release, ReminderName::closing,
         ReminderName::check_holders, ReminderName::invitation, ReminderName::update_dates,
-        ReminderName::check_uses, ReminderName::pay_later, ReminderName::erase_answers}) {
+        ReminderName::check_uses, ReminderName::pay_later, ReminderName::erase_answers,
+        ReminderName::follow_baskets}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
@@ -42,6 +43,7 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     const auto id = key_of<Order>(stream)->hex();
     const auto& state = order.state;
     tally.orphans.see(key_of<Order>(stream).value(), state);
+    tally.baskets.see(key_of<Order>(stream).value(), state, report);
     std::size_t kept = 0;
     for (const auto& payment : state.payments)
       if (payment.status == Order::PaymentStatus::captured) ++kept;
@@ -51,7 +53,7 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     const auto ticket = tickets.find(stream_of(state.ticket.id));
     const bool holds = ticket != tickets.end() && ticket->second.state.hold &&
                        stream_of(ticket->second.state.hold->order) == stream;
-    if (!state.has_ended() && !holds)
+    if (!state.has_ended() && !holds && state.has_tickets())
       report("P1: order " + id + " is live and its ticket is not held by it");
     if (complete)
       ++tally.complete_orders;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "actors/market/baskets/basket_check.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/customers/orphans.hpp"
@@ -28,6 +29,7 @@ struct TicketShop {
     std::uint64_t live_orders = 0, complete_orders = 0, cancelled_orders = 0;
     std::uint64_t unerasable_accounts = 0;  // named by their address
     Orphans orphans;
+    BasketCheck baskets;
   };
   // The promises that the records can show: P1, P3, and that every ended order's ticket has been
   // told or a reminder says so.

@@ -74,21 +74,28 @@ class ShowFormReader : FormReader {
   }
 
   void read_returns(Show::Details& show) {
+    read_terms({"returnHoursBefore", phrase("The deadline for returns")},
+               {"returnFee", phrase("The return fee")}, show.returns);
+    read_terms({"exchangeHoursBefore", phrase("The deadline for exchanges")},
+               {"exchangeFee", phrase("The exchange fee")}, show.exchanges);
+  }
+
+  void read_terms(const Field& deadline, const Field& fee,
+                  std::optional<Show::ReturnTerms>& offered) {
     constexpr DurationMs hour_ms = 3'600'000;
-    Show::ReturnTerms terms = show.returns.value_or(Show::ReturnTerms{});
-    bool is_allowed = show.returns.has_value();
-    const Field deadline{"returnHoursBefore", phrase("The deadline for returns")};
+    Show::ReturnTerms terms = offered.value_or(Show::ReturnTerms{});
+    bool is_allowed = offered.has_value();
     if (const auto node = body_.find(deadline.name)) {
       const auto hours = whole(*node, deadline, 0, ShowForm::return_hours_max);
       is_allowed = !is_blank(*node);
       terms.closes_before_ms = static_cast<DurationMs>(hours.value_or(0)) * hour_ms;
     }
     const Money former_fee = terms.fee;
-    read_amount({"returnFee", phrase("The return fee")}, limits_, terms.fee);
+    read_amount(fee, limits_, terms.fee);
     if (!is_allowed && terms.fee != Money{} && terms.fee != former_fee)
       complain(deadline, phrase("is required"));
-    show.returns.reset();
-    if (is_allowed) show.returns = terms;
+    offered.reset();
+    if (is_allowed) offered = terms;
   }
 
   void read_tax(Show::Details& show) {

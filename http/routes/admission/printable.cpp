@@ -1,7 +1,9 @@
 // A user's tickets as a PDF.
 
+#include "actors/market/mail/basket_mail.hpp"
 #include "actors/market/mail/printed_tickets.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/downloads.hpp"
@@ -24,20 +26,51 @@ Task<UserId> holder_for(Invocation call, OrderId id) {
   const auto order = co_await call.market.orders.get(id, call.deadline());
   const bool was_sold_by_staff = order.state->counter() || order.state->is_from_box_office();
   if (!was_sold_by_staff || call.caller.user == order.state->buyer) co_return user_of(call);
-  co_await authorise(call, Action::sell_at_counter, order.state->show.value().seller);
+  co_await authorise(call, Action::sell_at_counter, *order.state->payee());
   co_return order.state->buyer;
 }
 
 Task<UserId> holder_for(Invocation call, TicketId) { co_return user_of(call); }
+
+using Pages = std::vector<PrintedTicket>;
+
+template <class AnId>
+Task<Pages> own_pages(Invocation call, AnId id, Currency currency, Language language) {
+  call.caller = co_await holder_for(call, id);
+  co_return co_await printable_tickets(call, id, currency, language);
+}
+
+Task<Pages> pages_for(Invocation call, TicketId id, Currency currency, Language language) {
+  return own_pages(std::move(call), id, currency, std::move(language));
+}
+
+// A basket has those of its orders that the caller may print.
+Task<Pages> pages_for(Invocation call, OrderId id, Currency currency, Language language) {
+  const auto order = co_await call.market.orders.get(id, call.deadline());
+  if (!order.state->basket) co_return co_await own_pages(call, id, currency, language);
+  co_await view_sale(call, id);
+  Pages all;
+  for (const BasketPart& part : order.state->basket->parts) {
+    if (part.kind != BasketPart::Kind::order) continue;
+    const auto pages = co_await attempt(own_pages(call, part.order, currency, language));
+    if (!pages && !is(pages.error(), Rejection::not_owner)) co_return tl::unexpected{pages.error()};
+    if (pages) all.insert(all.end(), pages->begin(), pages->end());
+    if (all.size() > mailed_basket_tickets_max)
+      co_return rejected_as(
+          Rejection::basket_refused,
+          phrase("This basket has too many tickets for one file. Print its orders one by one"));
+  }
+  std::ranges::stable_sort(all, {}, &PrintedTicket::day);
+  co_return all;
+}
 
 // GET /api/orders/:id/tickets.pdf, GET /api/tickets/:id/ticket.pdf
 //   ->  200 | 401 | 403 | 404 | 409 | 429 | 503
 template <class AnId>
 Reply download(Context& context, const Request& request, const Principal& caller, const AnId& id) {
   co_await refuse_download(context, caller);
-  const auto holder = co_await holder_for(context.call_by(caller), id);
-  auto tickets = co_await printable_tickets(context.call_by(holder), id, context.options.currency(),
-                                            language_of(request));
+  auto tickets = co_await pages_for(context.call_by(caller), id, context.options.currency(),
+                                    language_of(request));
   if (tickets.empty())
     co_return error_response(
         409, code::nothing_to_print,

@@ -14,6 +14,7 @@
 #include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/baskets/exchange.hpp"
 #include "http/routes/codes/typed_code.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
@@ -34,15 +35,7 @@ namespace box_office_routes {
 namespace {
 
 constexpr std::size_t movements_per_page = 2'000;
-constexpr SaleViewer as_seller{.is_seller = true};
-
-RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact) {
-  if (contact.email.empty()) co_return {};
-  if (const auto wait_s =
-          context.allowances[Allowance::guest_addresses].refuse(seller.text, context.steady_now()))
-    co_return tl::unexpected{too_many_requests(*wait_s)};
-  co_return {};
-}
+const SaleViewer as_seller{.is_seller = true};
 
 // POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
@@ -59,17 +52,20 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
   const auto show = co_await show_summary_for(call, Action::sell_at_counter, id);
   co_await refuse_address(context, show.seller, counter.contact);
 
-  Parts asked = order_fingerprint(context, wanted, counter.contact);
+  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
+  OrderAdditions& additions = checkout.wanted.additions;
+  additions.language = language_of(request).tag();
+  const auto old = co_await add_exchange(context, body, caller, checkout, /*by_staff=*/true);
+  if (old && (checkout.buyer || *old != Contact{})) counter.contact = *old;
+  Parts asked = order_fingerprint(context, checkout.wanted, counter.contact);
   asked.emplace_back(name_of(counter.sale.tender));
-  if (wanted.additions.pay_later) {
+  if (additions.pay_later) {
     asked.emplace_back(body.text_of("payBy"));
-    wanted.additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
-    wanted.additions.language = language_of(request).tag();
+    additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
   }
   const auto once = once_of(key, request, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());
-  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms,
-                    scoped_to(id.slot(), key, once)};
+  checkout.once = scoped_to(id.slot(), key, once);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller.user, id, checkout.wanted.code);
   if (std::string tag = language_of(request).tag(); !tag.empty() && all_nodes_read_release_0_5())

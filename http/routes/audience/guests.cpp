@@ -4,9 +4,6 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/audience/contacts.hpp"
-#include "actors/market/core/sealing.hpp"
-#include "base/hex.hpp"
-#include "base/text.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
@@ -14,8 +11,8 @@
 #include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/baskets/exchange.hpp"
 #include "http/routes/inputs.hpp"
-#include "http/routes/reader.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
@@ -25,26 +22,6 @@
 namespace usher::http {
 namespace guest_routes {
 namespace {
-
-constexpr std::size_t mailbox_hash_bytes = 6;  // it is stored for good
-
-GuestDetails details_of(const Context& context, const Request& request, const ShowId& show,
-                        const Contact& contact) {
-  const std::string hash =
-      hmac_of(key_for_signing(context.options.auth.key), show.hex() + mailbox_name(contact.email));
-  return {contact,
-          {language_of(request).tag(), network_pool(context, request)},
-          {"guest-" + to_hex(hash.substr(0, mailbox_hash_bytes))}};
-}
-
-// A shop that counts by proof limits what visitors hold, and so need not limit how many there are.
-tl::expected<void, Response> limit_rate(Context& context, const Request& request,
-                                        Allowance allowance) {
-  if (counts_by_proof(context)) return {};
-  const auto wait_s = context.allowances[allowance].refuse(request.client, context.market.now());
-  if (wait_s) return tl::unexpected{too_many_requests(*wait_s)};
-  return {};
-}
 
 // POST /api/guests  ->  201 | 403 | 429
 Reply post_visitor(Context& context, const Request& request) {
@@ -69,17 +46,20 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   if (!is_visitor(session.user)) co_return not_authorized();
   auto wanted = co_await read_order_request(body);
   wanted = co_await with_additions(std::move(wanted), body, context.options.validation);
-  const auto contact = co_await read_guest(body);
+  auto contact = co_await read_guest(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   // Each order can name another address, and so is limited like a sign-up.
   co_await limit_rate(context, request, Allowance::guest_orders);
 
   const ShowId show = wanted.show_id();
-  const auto once = once_of(key, request, session.user.text, "POST /api/guests/orders",
-                            order_fingerprint(context, wanted, contact), context.deadline());
-  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms,
-                    scoped_to(show.slot(), key, once)};
-  checkout.guest = details_of(context, request, show, contact);
+  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
+  const auto old = co_await add_exchange(context, body, session.user, checkout);
+  if (old && !old->email.empty()) contact = *old;
+  const auto once =
+      once_of(key, request, session.user.text, "POST /api/guests/orders",
+              order_fingerprint(context, checkout.wanted, contact), context.deadline());
+  checkout.once = scoped_to(show.slot(), key, once);
+  checkout.guest = guest_details(context, request, show, contact);
   const auto placed =
       co_await attempt(place_as(context, request, body, session.user, std::move(checkout)));
   if (!placed) {

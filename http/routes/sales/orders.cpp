@@ -4,6 +4,7 @@
 
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
@@ -11,6 +12,7 @@
 #include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/baskets/exchange.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/occasions.hpp"
@@ -77,10 +79,13 @@ Reply post_order(Context& context, const Request& request, const JsonValue& body
   auto wanted = co_await wanted_by(body, context.options.validation);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
-  const auto once = scoped_to(wanted.show_id().slot(), key,
-                              once_of(key, request, session.user.text, "POST /api/orders",
-                                      order_fingerprint(context, wanted), context.deadline()));
-  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, once};
+  Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
+  if (body.find("exchange") && !body.find("ticketId"))
+    co_await add_exchange(context, body, session.user, checkout);
+  checkout.once =
+      scoped_to(checkout.wanted.show_id().slot(), key,
+                once_of(key, request, session.user.text, "POST /api/orders",
+                        order_fingerprint(context, checkout.wanted), context.deadline()));
   checkout.wants_whole_order = !body.find("ticketId");  // the answer must have `tickets`
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
   if (const auto* order = std::get_if<Seen<Order>>(&placed.order))
@@ -145,6 +150,7 @@ Reply delete_order(Context& context, const Request&, const Session& session,
     const AskOptions options{.deadline = context.deadline(), .if_version = *version};
     const auto order = co_await attempt(context.market.orders.ask(id, std::move(command), options));
     if (!order) refusal = problem(order.error());
+    if (order && order->state->basket) co_await conclude_parts(context.call_by({}), id, *order);
   } else {
     refusal = version.error();
   }

@@ -5,11 +5,14 @@
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "base/bytes.hpp"
+#include "base/hex.hpp"
+#include "base/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/accounts/links.hpp"
 #include "http/routes/codes/typed_code.hpp"
+#include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/waiting_room.hpp"
 #include "http/routes/standing.hpp"
@@ -28,23 +31,55 @@ RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue&
       code::invalid_order, phrase("The shop has no such terms. Reload the page"), "termsVersion")};
 }
 
-RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
-                                UserId caller, Checkout checkout) {
+GuestDetails guest_details(const Context& context, const Request& request, const ShowId& show,
+                           const Contact& contact) {
+  constexpr std::size_t mailbox_hash_bytes = 6;  // it is stored for good
+  const std::string hash =
+      hmac_of(key_for_signing(context.options.auth.key), show.hex() + mailbox_name(contact.email));
+  return {contact,
+          {language_of(request).tag(), network_pool(context, request)},
+          {"guest-" + to_hex(hash.substr(0, mailbox_hash_bytes))}};
+}
+
+tl::expected<void, Response> limit_rate(Context& context, const Request& request,
+                                        Allowance allowance) {
+  if (counts_by_proof(context)) return {};
+  const auto wait_s = context.allowances[allowance].refuse(request.client, context.market.now());
+  if (wait_s) return tl::unexpected{too_many_requests(*wait_s)};
+  return {};
+}
+
+RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact) {
+  if (contact.email.empty()) co_return {};
+  if (const auto wait_s =
+          context.allowances[Allowance::guest_addresses].refuse(seller.text, context.steady_now()))
+    co_return tl::unexpected{too_many_requests(*wait_s)};
+  co_return {};
+}
+
+RouteTask<> complete_checkout(Context& context, const Request& request, const JsonValue& body,
+                              const UserId& caller, Checkout& checkout) {
   const ShowId show = checkout.wanted.show_id();
   checkout.queue_token = queue_token(request, show);
   if (body.find("termsVersion")) checkout.terms = co_await terms_in(context, body);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller, show, checkout.wanted.code);
   checkout.standing = co_await standing_of(context, request, caller);
-  std::optional<Contact> guest;
-  if (checkout.guest) {
-    guest = checkout.guest->contact;
+  const auto& guest = checkout.guest;
+  if (guest) {
     if (checkout.standing.is_proved()) checkout.guest->guest.network = checkout.standing.pool;
   } else {
     checkout.queued_as = queued_visitor(context, request);
   }
   checkout.ties = ties_of(context, request, checkout.standing, guest ? caller : checkout.queued_as,
-                          guest ? guest->email : "");
+                          guest ? guest->contact.email : "");
+  co_return {};
+}
+
+RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
+                                UserId caller, Checkout checkout) {
+  co_await complete_checkout(context, request, body, caller, checkout);
+  const auto guest = checkout.guest ? std::optional{checkout.guest->contact} : std::nullopt;
   auto placed = co_await place_order(context.call_by(std::move(caller)), std::move(checkout));
   const auto* order = std::get_if<Seen<Order>>(&placed.order);
   if (order && order->state->awaits_proof()) {

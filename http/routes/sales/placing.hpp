@@ -21,4 +21,16 @@ RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const 
                                                          const OrderRequest& wanted,
                                                          const Contact& contact);
 
+// The part of place_as() that reads the request.
+RouteTask<> complete_checkout(Context& context, const Request& request, const JsonValue& body,
+                              const UserId& caller, Checkout& checkout);
+[[nodiscard]] GuestDetails guest_details(const Context& context, const Request& request,
+                                         const ShowId& show, const Contact& contact);
+// 429 past the allowance. A shop that counts by proof limits what visitors hold, and so need not
+// limit how many there are.
+[[nodiscard]] tl::expected<void, Response> limit_rate(Context& context, const Request& request,
+                                                      Allowance allowance);
+// 429 if the seller's box office has entered too many addresses, each of which is sent mail.
+RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact);
+
 }  // namespace usher::http

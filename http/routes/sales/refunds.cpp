@@ -106,7 +106,8 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
 Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request,
                      const SaleAccess& sale) {
   // The box office may refund its own sales, but voiding one would keep the money.
-  const Action needed = sale.order.state->counter() ? Action::refund_sale : sale.refund_action();
+  const Action needed =
+      sale.refund_action() == Action::sell_at_counter ? Action::refund_sale : sale.refund_action();
   co_await authorise(context.call_by(sale.caller), needed, sale.seller);
   const auto body = co_await strict_body(context, request);
   auto wanted = co_await read(body);

@@ -141,11 +141,6 @@ struct SeatUpload {
   }
 };
 
-Response plan_has_changed() {
-  return error_response(412, code::stale_version,
-                        phrase("Somebody else has changed the seating plan meanwhile"));
-}
-
 Reply store_upload(PlanOwner owner, Context& context, const Request& request, FoundShow show,
                    SeatUpload& upload) {
   const UserId& seller = show.state->seller;

@@ -213,4 +213,9 @@ std::string show_page_url(const Context& context, const Request& request, const 
   return origin.empty() ? origin : origin + "/shows/" + id.hex();
 }
 
+Response plan_has_changed() {
+  return error_response(412, code::stale_version,
+                        phrase("Somebody else has changed the seating plan meanwhile"));
+}
+
 }  // namespace usher::http

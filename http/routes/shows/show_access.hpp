@@ -96,6 +96,8 @@ RouteTask<std::string> first_posters_json(Context& context, const Request& reque
 // The listed shows and their productions.
 RouteTask<std::string> sitemap_of(Context& context, const Request& request);
 
+[[nodiscard]] Response plan_has_changed();  // 412
+
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);
 void add_seat_import_routes(Routes& routes);

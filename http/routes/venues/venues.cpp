@@ -103,9 +103,7 @@ Reply put_hall(Context& context, const Request& request, const UserId& seller, c
   save.hall.seats = upload->seats;
   const auto saved = co_await attempt(context.market.venues.save_hall(
       context.call_by(seller), seller, save, std::move(upload->bytes)));
-  if (!saved && is(saved.error(), Rejection::stale_version))
-    co_return error_response(412, code::stale_version,
-                             phrase("Somebody else has changed the seating plan meanwhile"));
+  if (!saved && is(saved.error(), Rejection::stale_version)) co_return plan_has_changed();
   if (!saved) co_return problem(saved.error());
   co_return co_await get_hall(context, request, seller, id);
 }

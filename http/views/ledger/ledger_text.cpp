@@ -31,6 +31,9 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account, LedgerS
     case gateway_fees:
     case bank_payouts:
       return {"assets:gateway"};
+    case basket_payments:
+    case basket_refunds:
+      return {"assets:clearing"};
     case other_refunds:
     case disputed:
     case bank:
@@ -48,6 +51,7 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account, LedgerS
     case counter_owed:
     case counter_takings:
     case sales_tax:
+    case gift_cards:
       return {"liabilities", &entry.payee};
     case cover:
       return {"liabilities"};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
@@ -105,7 +106,10 @@ struct PaymentRows {
   void write_debt() const {
     using enum LedgerAccount;
     const Balances of = balances_of(row.state, payment);
-    if (of[owed] == 0 && of[receivable] == 0 && !needs_review(payment)) return;
+    const Money unexplained =
+        row.state.captured_payment() == &payment ? unexplained_refunds(row.state) : Money{};
+    if (of[owed] == 0 && of[receivable] == 0 && !needs_review(payment) && unexplained == Money{})
+      return;
     const auto& all = payment.refunds;
     begin_row();
     write_money(json, "owed", {-of[owed]}, currency);
@@ -114,6 +118,7 @@ struct PaymentRows {
     json.field("awaitsCover", std::any_of(all.begin(), all.end(), [](const Refund& refund) {
                  return refund.awaits_cover.has_value();
                }));
+    if (unexplained != Money{}) write_money(json, "unexplainedRefunds", unexplained, currency);
     json.field("needsReview", needs_review(payment));
     json.field("disputeOpen", payment.has_dispute_in(Dispute::Status::open) ||
                                   payment.has_dispute_in(Dispute::Status::inquiry));
@@ -151,7 +156,7 @@ struct PaymentRows {
     write_money(json, "held", held, currency);
     json.field("frozen", frozen_share(order, payment) != Money{});
     if (const auto at = order.release_at()) json.field("releaseAt", iso_time(*at));
-    json.field("limitAt", iso_time(order.ended_at + limit.limit_ms));
+    json.field("limitAt", iso_time(charged_at(order) + limit.limit_ms));
     json.field("nearsLimit", limit.threatens(order, now)).end_object();
   }
 };
@@ -186,9 +191,9 @@ LedgerSums LedgerOverview::sums_in(PaymentMode wanted) const {
 
 bool HoldingLimit::threatens(const Order::State& order, TimeMs now) const {
   const Order::Payment* payment = order.captured_payment();
-  if (!payment || !is_near(order.ended_at, now)) return false;
+  if (!payment || !is_near(charged_at(order), now)) return false;
   const auto release_at = order.release_at();
-  return !release_at || *release_at > order.ended_at + limit_ms ||
+  return !release_at || *release_at > charged_at(order) + limit_ms ||
          frozen_share(order, *payment) != Money{};
 }
 

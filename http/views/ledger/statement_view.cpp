@@ -29,6 +29,12 @@ void write_balance(JsonWriter& json, const Balances& of, const Currency& currenc
   json.end_object();
 }
 
+// What was taken at the counter, and has become an online sale or the balance of a gift card.
+Money from_box_office(const Balances& of) {
+  using enum LedgerAccount;
+  return {of[counter_sales] + of[counter_refunds] + of[counter_owed] + of[counter_takings]};
+}
+
 void write_statements(JsonWriter& json, const std::map<std::int64_t, LedgerSums>& months,
                       const Currency& currency) {
   Balances closing;
@@ -39,6 +45,8 @@ void write_statements(JsonWriter& json, const std::map<std::int64_t, LedgerSums>
                      currency);
     write_money(json, "covered", {sums.sales[LedgerAccount::cover]}, currency);
     write_money(json, "boxOffice", {-sums.sales[LedgerAccount::counter_takings]}, currency);
+    write_money(json, "giftCards", {-sums.sales[LedgerAccount::gift_cards]}, currency);
+    write_money(json, "fromBoxOffice", from_box_office(sums.sales), currency);
     write_money(json, "paid", {-sums.all[LedgerAccount::transfers]}, currency);
     closing.add(sums.all.postings());
     write_balance(json.key("closing"), closing, currency);
@@ -69,6 +77,7 @@ void write_books(JsonWriter& json, std::map<std::int64_t, LedgerSums> own,
     write_income(json.begin_object().field("month", month_text(month)), sums, currency);
     closing.add(sums.all.postings());
     write_money(json, "openInvoices", {closing[open_invoices]}, currency);
+    write_money(json, "giftCards", {-closing[gift_cards]}, currency);
     if (shop) {
       const Balances& all = (*shop)[month].all;
       closing_of_shop.add(all.postings());

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/market/domain/price_text.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/byte_order_mark.hpp"
 #include "http/front/ascii.hpp"
@@ -106,12 +107,9 @@ void SalesCsv::note_user(const UserId& user) {
 void SalesCsv::learn(const OrderId& id, const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
   const Contact contact = order.contact.value_or(Contact{});
-  KnownOrder known{order.buyer,
-                   payment && payment->is_test(),
-                   order.resale.has_value(),
-                   order.ended_at,
-                   order.counter() ? name_of(order.counter()->tender) : "online",
-                   contact.name};
+  const auto tender = payment ? counter_tender(*payment) : std::nullopt;
+  KnownOrder known{order.buyer,    payment && payment->is_test(),        order.resale.has_value(),
+                   order.ended_at, tender ? name_of(*tender) : "online", contact.name};
   if (!contact.email.empty()) addresses_[order.buyer.text] = contact.email;
   note_user(order.buyer);
   if (const auto& show = order.show) {

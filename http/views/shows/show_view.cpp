@@ -183,6 +183,10 @@ void write_sale_rules(JsonWriter& json, const ShowView& view) {
     json.field("returnHoursBefore", terms->closes_before_ms / 3'600'000);
     json.key("returnFee").raw(to_decimal(terms->fee, view.currency));
   }
+  if (const auto& terms = details.exchanges) {
+    json.field("exchangeHoursBefore", terms->closes_before_ms / 3'600'000);
+    json.key("exchangeFee").raw(to_decimal(terms->fee, view.currency));
+  }
   write_checkout_rules(json, view);
   write_pricing(json, view);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));

@@ -58,7 +58,9 @@ std::string_view name_of(MailKind kind) {
                                 "operator_removed",
                                 "reservation",
                                 "payment_reminder",
-                                "reservation_lapsed"};
+                                "reservation_lapsed",
+                                "basket_confirmation",
+                                "gift_card"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

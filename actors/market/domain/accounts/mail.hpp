@@ -80,8 +80,10 @@ enum class MailKind : std::uint8_t {
   reservation,
   payment_reminder,
   reservation_lapsed,
+  basket_confirmation,  // with the PDF: basket id, title, amount (of its orders), quantity
+  gift_card,            // with its PDF: order id, amount
 };
-constexpr MailKind last_of(MailKind) { return MailKind::reservation_lapsed; }
+constexpr MailKind last_of(MailKind) { return MailKind::gift_card; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -115,7 +117,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::reservation_lapsed; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated ||
          kind == MailKind::seats_moved || kind == MailKind::handover_lost ||
-         kind == MailKind::resale_reverted;
+         kind == MailKind::resale_reverted || kind == MailKind::basket_confirmation ||
+         kind == MailKind::gift_card;
 }
 
 [[nodiscard]] constexpr bool carries_tickets(MailKind kind) {
@@ -178,6 +181,7 @@ struct MailRequest {
   AddedField<OwnerNotice, 14> notice = {};
   AddedField<std::string, 14> language = {};
   AddedField<bool, 14> is_counter_money = {};  // true or empty: no card can be refunded
+  AddedField<bool, 14> is_by_basket = {};      // true or empty: a gift card may get a refund first
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
@@ -128,7 +129,7 @@ std::optional<Document> next_document(const OrderId& id, const Order::State& ord
   if (const Order::Payment* payment = order.captured_payment()) {
     document.paid_at = order.ended_at;
     document.is_test = payment->is_test();
-    if (const CounterSale* sale = payment->counter()) document.tender = sale->tender;
+    document.tender = counter_tender(*payment);
   } else {
     document.is_test = books_of(show.pay_later.value().mode) != PaymentMode::live;
     document.due = PaymentDue{order.deadline, show.pay_later.value().bank};

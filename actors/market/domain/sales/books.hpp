@@ -9,6 +9,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/sales/basket.hpp"
 #include "actors/runtime/model/added_field.hpp"
 
 namespace usher {
@@ -46,11 +47,6 @@ struct Handback {
   bool operator==(const Handback&) const = default;
 };
 
-// Persisted: never renumber.
-enum class Tender : std::uint8_t { cash = 1, terminal, complimentary, transfer };
-constexpr Tender last_of(Tender) { return Tender::transfer; }
-[[nodiscard]] std::string_view name_of(Tender tender);
-
 // The seller took the money at the box office or by transfer. No gateway knows of it, or of its
 // refunds.
 struct CounterSale {
@@ -81,6 +77,11 @@ struct Books {
   // come back, so the buyer is owed their price. Never an empty list.
   AddedField<std::vector<TicketId>, 13> forfeited = {};
   AddedField<Money, 14> unapplied = {};  // the amount of a payment with that status
+  AddedField<BasketPayment, 14> basket = {};
+  // These three are never empty lists.
+  AddedField<std::vector<Contribution>, 14> contributions = {};
+  AddedField<std::vector<ReturnTotal>, 14> claims = {};     // what a basket's orders have refunded
+  AddedField<std::vector<ReturnTotal>, 14> confirmed = {};  // what its sources have recorded
   bool operator==(const Books&) const = default;
 };
 

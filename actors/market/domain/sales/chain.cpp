@@ -46,10 +46,9 @@ Money cover_between(const TicketId& ticket, const Order::State& earlier,
   return std::min(shortfall_of_line(earlier, ticket), proceeds_of(later));
 }
 
-tl::expected<Order::State, Rejection> after_refund(const Order::State& order,
-                                                   const Order::RequestRefund& request,
-                                                   TimeMs now) {
-  const auto decided = Order::decide(&order, request, now);
+tl::expected<Order::State, Rejection> after_command(const Order::State& order,
+                                                    const Order::Command& command, TimeMs now) {
+  const auto decided = Order::decide(&order, command, now);
   if (!decided) return tl::unexpected{decided.error()};
   Order::State after = order;
   for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
@@ -90,7 +89,7 @@ Phrase why_not_moved(const OrderId& id, const Order::State& order, const TicketI
   if (ticket.resale)
     return phrase("is offered for resale. Its holder must withdraw the offer first");
   if (restriction_of(order, ticket_id))
-    return phrase("is being refunded, or its payment is disputed");
+    return phrase("is being refunded or exchanged, or its payment is disputed");
   const auto stranded = stranded_tickets(order);
   if (std::ranges::count(stranded, ticket_id, &Handback::ticket) > 0)
     return phrase("belongs to a closed account");

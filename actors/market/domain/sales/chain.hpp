@@ -18,9 +18,10 @@ namespace usher {
 [[nodiscard]] Money cover_between(const TicketId& ticket, const Order::State& earlier,
                                   const Order::State& later);
 
-// The order as the request would leave it.
-[[nodiscard]] tl::expected<Order::State, Rejection> after_refund(
-    const Order::State& order, const Order::RequestRefund& request, TimeMs now);
+// The order as the command would leave it.
+[[nodiscard]] tl::expected<Order::State, Rejection> after_command(const Order::State& order,
+                                                                  const Order::Command& command,
+                                                                  TimeMs now);
 // Whether this change of an order refunds or voids the ticket.
 [[nodiscard]] bool is_taken_back(const Order::State& before, const Order::State& after,
                                  const TicketId& ticket);

@@ -30,7 +30,10 @@ std::string_view name_of(LedgerAccount account) {
                                 "open_invoices",
                                 "unpaid_sales",
                                 "bank",
-                                "bank_payouts"};
+                                "bank_payouts",
+                                "basket_payments",
+                                "basket_refunds",
+                                "gift_cards"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(LedgerAccount{})));
   return names.at(static_cast<std::size_t>(account) - 1);
 }
@@ -66,8 +69,8 @@ std::int64_t Balances::at_gateway() const {
 SaleAmounts Balances::sale_amounts() const {
   using enum LedgerAccount;
   const Balances& of = *this;
-  return {.gross = {of[charges]},
-          .refunded = {-of[refunds] - of[other_refunds]},
+  return {.gross = {of[charges] + of[basket_payments]},
+          .refunded = {-of[refunds] - of[other_refunds] - of[basket_refunds]},
           .charged_back = {-of[disputes] - of[disputed]},
           .owed = {-of[owed]},
           .fee = {-of[commission]},

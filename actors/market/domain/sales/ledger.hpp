@@ -33,7 +33,8 @@ enum class LedgerAccount : std::uint8_t {
   commission = 13,
   cover = 14,  // passes a resale's proceeds to the earlier sale; zero over all orders
   gateway_costs = 15,
-  // The seller's own money, at the box office. These four add up to zero.
+  // The seller's own money, at the box office. Without baskets and gift cards, these four add up to
+  // zero.
   counter_sales = 16,
   counter_refunds = 17,
   counter_owed = 18,  // to buyers, by the seller
@@ -45,8 +46,12 @@ enum class LedgerAccount : std::uint8_t {
   unpaid_sales = 23,
   bank = 24,
   bank_payouts = 25,  // from the shop's balance at the gateway
+  // Value on its way between a basket and its parts. Each is zero over all orders.
+  basket_payments = 26,
+  basket_refunds = 27,
+  gift_cards = 28,  // what the seller owes their holders
 };
-constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::bank_payouts; }
+constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::gift_cards; }
 [[nodiscard]] std::string_view name_of(LedgerAccount account);
 [[nodiscard]] constexpr bool is_at_gateway(LedgerAccount account) {
   return account <= LedgerAccount::gateway_fees;
@@ -83,7 +88,7 @@ class Balances {
 // What an entry of an order is about.
 struct EntrySource {
   PaymentId payment;
-  TicketId ticket;  // the order's first
+  TicketId ticket;  // the order's first; all zero for a basket or a gift card
   bool is_for_show = false;
   bool is_sale = true;     // otherwise the money came too late and bought nothing
   bool is_resale = false;  // whose proceeds are the reseller's
@@ -91,6 +96,8 @@ struct EntrySource {
   TimeMs paid_at = 0;
   std::int64_t tickets = 0;  // the change in the number of tickets that stay sold
   bool operator==(const EntrySource&) const = default;
+
+  [[nodiscard]] bool has_tickets() const { return ticket != TicketId{}; }
 };
 
 struct Entry {

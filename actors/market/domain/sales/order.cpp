@@ -47,6 +47,15 @@ Order::Decision outcome_of(const Order::Payment& payment) {
   return reject(Rejection::payment_declined);
 }
 
+Order::Decision begin_payment(const Order::State& order, const Order::StartPayment& start,
+                              TimeMs now) {
+  const bool is_by_basket = start.books && start.books->basket;
+  if (!is_by_basket && (order.is_free() || (start.books && start.books->counter)))
+    return accept(paid_without_gateway(order.buyer, start, now));
+  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,
+                                       start.books}});
+}
+
 Order::Decision handle(const Order::State& order, const Order::StartPayment& start, TimeMs now) {
   if (!may(start.payer, Action::pay_order, order.buyer)) return reject(Rejection::not_owner);
   if (const auto* known = order.find_payment(start.payment)) return outcome_of(*known);
@@ -63,40 +72,18 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
   if (order.awaits_proof() && !start.has_proof) return reject(Rejection::address_unconfirmed);
-  if (order.is_free() || (start.books && start.books->counter))
-    return accept(paid_without_gateway(order.buyer, start, now));
-  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,
-                                       start.books}});
+  if (const auto why = why_not_paid_so(order, start)) return reject(*why);
+  return begin_payment(order, order.basket ? as_payment_of(*order.basket, start) : start, now);
 }
 
 // ---- SettlePayment: by the status of the payment it names, because outcomes come late and twice
 
-Order::Decision settle(const Order::State& order, const Order::Payment& payment,
-                       const Order::Captured& captured, TimeMs now) {
-  if (payment.status == PaymentStatus::started)
-    return accept({Order::Paid{order.buyer, payment.id, captured.charge, now}});
-  // O3: it was settled as declined, so the order may have gone on without this money.
-  if (payment.status == PaymentStatus::declined || payment.status == PaymentStatus::written_off)
-    return accept({Order::RefundDue{order.buyer, payment.id, captured.charge, now}});
-  return accept({});
-}
-
-Order::Decision settle(const Order::State& order, const Order::Payment& payment,
-                       const Order::Refused& refused, TimeMs now) {
-  const Order::PaymentDeclined declined{order.buyer, payment.id, refused.reason, refused.code};
-  if (payment.status == PaymentStatus::written_off) return accept({declined});  // certain now
-  if (payment.status != PaymentStatus::started) return accept({});
-  // Expiry waited for this outcome (O2). Without this there would be no further try, only a lock.
-  if (is_expired(order, now))
-    return accept({declined, cancelled(order, Order::Reason::expired, now)});
-  return accept({declined});
-}
-
 Order::Decision handle(const Order::State& order, const Order::SettlePayment& answer, TimeMs now) {
   const auto* payment = order.find_payment(answer.payment);
   if (!payment) return reject(Rejection::not_found);
-  return std::visit([&](const auto& outcome) { return settle(order, *payment, outcome, now); },
-                    answer.outcome);
+  return std::visit(
+      [&](const auto& outcome) { return settle_payment(order, *payment, outcome, now); },
+      answer.outcome);
 }
 
 Order::Decision handle(const Order::State& order, const Order::SettleRefund& settled, TimeMs now) {
@@ -127,6 +114,7 @@ Order::Decision follow_verdict(const Order::State& order, const Order::SettleByO
                                TimeMs now) {
   const auto* payment = order.find_payment(settle.payment);
   if (!payment) return reject(Rejection::not_found);
+  if (payment->basket()) return reject(Rejection::payment_settled);  // its basket has the money
   const Order::OperatorSettled word{order.buyer, payment->id, settle.verdict, settle.note, now};
   const bool about_refund = settle.verdict == Order::Verdict::refunded;
   // A retry names the charge that is known. Another one is money that was taken twice, which nobody
@@ -261,7 +249,7 @@ Order::Decision handle(const Order::State& order, const Order::ChargeNotFound& m
   if (!payment) return reject(Rejection::not_found);
   const Order::Refused refused{std::string{Order::written_off_reason},
                                std::string{decline::payment_not_charged}};
-  auto decided = settle(order, *payment, refused, now);
+  auto decided = settle_payment(order, *payment, refused, now);
   if (!decided->events.empty())
     decided->events.emplace_back(
         Order::RecheckScheduled{order.buyer, payment->id, now + missing.interval_ms_min});
@@ -287,6 +275,8 @@ Order::Decision handle(const Order::State& order, const Command& command, TimeMs
     return decide_records(order, command, now);
   else if constexpr (requires { decide_later(order, command, now); })
     return decide_later(order, command, now);
+  else if constexpr (requires { decide_basket(order, command, now); })
+    return decide_basket(order, command, now);
   else
     return decide_books(order, command, now);
 }
@@ -312,7 +302,8 @@ Order::ChargeCard charge_again(const Order::State& order, const Order::Payment& 
 }
 
 Order::Decision charge_card(const Order::State& order) {
-  if (order.status != Status::awaiting_payment || payment_in_flight(order).terms.uses_intent)
+  if (order.status != Status::awaiting_payment || payment_in_flight(order).terms.uses_intent ||
+      payment_in_flight(order).basket())
     return accept({});
   return accept({}, {charge_again(order, payment_in_flight(order))});
 }
@@ -366,6 +357,8 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
       return accept({}, {Order::AskClearing{order.clearer()}});
     case ReminderName::check_holders:
       return check_holders(order);
+    case ReminderName::follow_baskets:
+      return accept({}, {Order::FollowBaskets{}});
     default:
       return accept({});
   }
@@ -380,7 +373,8 @@ Order::Decision handle(const Order::State& order, const Order::Remind& remind, T
 // ---- what an event sets off at once, and its reminder again until the answer is recorded
 
 void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
-  if (e.terms.uses_intent || order.is_free() || (e.books && e.books->counter)) return;
+  if (e.terms.uses_intent || order.is_free() || (e.books && (e.books->counter || e.books->basket)))
+    return;
   out.emplace_back(Order::ChargeCard{
       e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
 }
@@ -449,6 +443,27 @@ std::optional<TimeMs> earliest(const Order::State& order, ReminderName kind) {
 
 }  // namespace
 
+Order::Decision settle_payment(const Order::State& order, const Order::Payment& payment,
+                               const Order::Captured& captured, TimeMs now) {
+  if (payment.status == PaymentStatus::started)
+    return accept({Order::Paid{order.buyer, payment.id, captured.charge, now}});
+  // O3: it was settled as declined, so the order may have gone on without this money.
+  if (payment.status == PaymentStatus::declined || payment.status == PaymentStatus::written_off)
+    return accept({Order::RefundDue{order.buyer, payment.id, captured.charge, now}});
+  return accept({});
+}
+
+Order::Decision settle_payment(const Order::State& order, const Order::Payment& payment,
+                               const Order::Refused& refused, TimeMs now) {
+  const Order::PaymentDeclined declined{order.buyer, payment.id, refused.reason, refused.code};
+  if (payment.status == PaymentStatus::written_off) return accept({declined});  // certain now
+  if (payment.status != PaymentStatus::started) return accept({});
+  // Expiry waited for this outcome (O2). Without this there would be no further try, only a lock.
+  if (is_expired(order, now))
+    return accept({declined, cancelled(order, Order::Reason::expired, now)});
+  return accept({declined});
+}
+
 const Order::Payment& payment_in_flight(const Order::State& order) {
   const auto started = std::find_if(
       order.payments.begin(), order.payments.end(),
@@ -495,6 +510,7 @@ const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
 Order::Decision Order::decide(const State* state, const Command& command, TimeMs now) {
   if (const auto* place = std::get_if<Place>(&command); place && !state)
     return place_order(*place, now);
+  if (const auto* open = std::get_if<Open>(&command); open && !state) return open_order(*open, now);
   if (const auto* adopt = std::get_if<AdoptPayment>(&command); adopt && adopt->lost && !state) {
     const State lost = state_of_lost(*adopt->lost);
     return decide(&lost, command, now);
@@ -517,7 +533,7 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   };
   for (auto& event : decided->events) take(event);
   if (!decided->events.empty())
-    for (auto& event : follow_call_off(after, now))
+    for (auto& event : after.basket ? end_declined_basket(after, now) : follow_call_off(after, now))
       take(decided->events.emplace_back(std::move(event)));
   const auto* request = std::get_if<RequestRefund>(&command);
   const bool needs_clearing =
@@ -531,6 +547,7 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
     decided->effects.emplace_back(AskClearing{after.clearer()});
   add_new_writes(*state, after, now, decided->effects);
   tell_seats_together(after, decided->effects);
+  tell_other_orders(*state, command, after, decided->effects);
   return decided;
 }
 
@@ -547,7 +564,7 @@ std::vector<Reminder> Order::reminders(const State& state) {
     case Status::awaiting_payment:
       if (state.challenged_payment())
         wanted.push_back({ReminderName::expire, state.hold_until()});
-      else
+      else if (!payment_in_flight(state).basket())
         wanted.push_back({ReminderName::settle, payment_in_flight(state).at});
       break;
     case Status::complete:
@@ -567,6 +584,8 @@ std::vector<Reminder> Order::reminders(const State& state) {
     wanted.push_back({ReminderName::erase_answers, *due});
   if (const auto unchecked = unchecked_handbacks(state); !unchecked.empty())
     wanted.push_back({ReminderName::check_holders, unchecked.front().at});
+  if (const auto since = waits_for_other_orders_since(state))
+    wanted.push_back({ReminderName::follow_baskets, *since});
   return wanted;
 }
 

@@ -21,6 +21,10 @@
 //   O9  The postings of a payment with books add up to its position (position.hpp), and what it
 //       owes the buyer is tried until it is paid (order_books.cpp).
 //   O10 Money that staff record either pays the whole order or is owed (order_pay_later.cpp).
+//   O11 A basket is paid only after all its parts are prepared, and its end is the only decision. A
+//       prepared part changes only by that decision (order_baskets.cpp).
+//   O12 An order gives and refunds at most what it was paid. What goes back to a source is a total,
+//       which is repeated until the source has confirmed it.
 // The order is born by its ticket: Ticket::Reserved and Placed are one atomic append.
 // An order for a show is placed by the allocator, in one append with the holds of all its tickets.
 #pragma once
@@ -31,6 +35,7 @@
 #include <vector>
 
 #include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/sales/order/baskets.hpp"
 #include "actors/market/domain/sales/order/books.hpp"
 #include "actors/market/domain/sales/order/pay_later.hpp"
 #include "actors/market/domain/sales/order/records.hpp"
@@ -39,7 +44,11 @@
 
 namespace usher {
 
-struct Order : OrderSaleMessages, OrderBookMessages, OrderRecordMessages, OrderPayLaterMessages {
+struct Order : OrderSaleMessages,
+               OrderBookMessages,
+               OrderRecordMessages,
+               OrderPayLaterMessages,
+               OrderBasketMessages {
   using Command =
       std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
                    LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff,
@@ -47,7 +56,8 @@ struct Order : OrderSaleMessages, OrderBookMessages, OrderRecordMessages, OrderP
                    UndoResale, FollowShowEnd, FinishClearing, Offset, Instruct, AdoptPayment,
                    Reinstate, NoteHandback, NoteHolder, MoveSeats, SendMessage, SetContact,
                    NoteDocument, SetGuest, Assign, AcceptTerms, RecordReceipt, RecordPayback,
-                   MoveDeadline, SetAnswers, LeaveChallenge>;
+                   MoveDeadline, SetAnswers, LeaveChallenge, Open, Contribute, Conclude, NoteReturn,
+                   ConfirmReturn, DropNight>;
 
   // Each event names the buyer, so that the feed can be filtered by one record.
   using Event =
@@ -124,8 +134,19 @@ struct Order : OrderSaleMessages, OrderBookMessages, OrderRecordMessages, OrderP
     bool is_used = false;
     bool operator==(const TellVoucher&) const = default;
   };
-  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats,
-                              AskClearing, CheckHolder, TellVoucher>;
+  struct TellParts {  // how their basket has ended; if this is lost, their reminders ask
+    bool operator==(const TellParts&) const = default;
+  };
+  struct FollowBaskets {  // for awaited_baskets() and unconfirmed_returns()
+    bool operator==(const FollowBaskets&) const = default;
+  };
+  struct DropSeason {  // if this is lost, the nights expire
+    std::vector<OrderId> nights;
+    bool operator==(const DropSeason&) const = default;
+  };
+  using Effect =
+      std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats, AskClearing,
+                   CheckHolder, TellVoucher, TellParts, FollowBaskets, DropSeason>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Then all commands that do not make an order get

@@ -3,6 +3,7 @@
 #include <span>
 #include <tuple>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -16,13 +17,6 @@ constexpr int bounces_max = 3;
 constexpr DurationMs after_bounce_ms = 86'400'000;
 
 Order::Decision unchanged() { return Accepted<Order::Event, Order::Effect>{}; }
-
-template <class Edit>
-void edit_books(OrderChange& change, Edit edit) {
-  Books books = change.payment().books.value();
-  edit(books);
-  if (books != *change.payment().books) change.record<Order::BooksChanged>(std::move(books));
-}
 
 template <class Edit>
 Order::Decision edit_books_of_sale(const Order::State& order, TimeMs now, Edit edit) {
@@ -100,7 +94,10 @@ void send_waiting_refunds(OrderChange& change) {
   for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
     if (!refund.awaits_cover) continue;
     refund.awaits_cover.reset();
+    const bool is_final = change.payment().basket() != nullptr;
+    if (is_final) refund.status = Refund::Status::succeeded;
     change.record<Order::RefundChanged>(std::move(refund));
+    if (is_final) take_back_tickets(change);
   }
 }
 
@@ -177,7 +174,7 @@ bool changes_chain(const Order::State& before, const Order::State& after) {
 }
 
 bool is_retry_due(const Order::State& order, const Order::Payment& payment, TimeMs now) {
-  if (!payment.books || payment.books->needs_review ||
+  if (!payment.books || payment.books->needs_review || payment.basket() ||
       balances_of(order, payment)[LedgerAccount::owed] == 0 ||
       !book_rules::can_retry(order, payment))
     return false;
@@ -217,17 +214,18 @@ std::vector<Order::Event> follow_books(const Order::State& order, bool needs_cle
     const bool needs_review = change.payment().books->needs_review;
     // This comes first, because a withdrawn refund frees its tickets and its money.
     if (!needs_review) book_rules::follow_waiting_refunds(change);
+    if (change.payment().basket() && book_rules::can_retry(change.order(), change.payment()))
+      book_rules::retry_debt(change);
     if (change.order().captured_payment() == &change.payment() &&
         (needs_clearing || (change.has_events() && changes_chain(order, change.order()))))
-      book_rules::edit_books(
-          change, [now](Books& books) { books.clear_at = books.clear_at.value_or(now); });
+      edit_books(change, [now](Books& books) { books.clear_at = books.clear_at.value_or(now); });
     if (needs_review) return;
     book_rules::credit_proceeds(change);
     if (listed && *listed == change.payment().id &&
         is_retry_due(change.order(), change.payment(), now))
       book_rules::retry_debt(change);
     if (position_of(change.order(), change.payment())[LedgerAccount::owed] == 0)
-      book_rules::edit_books(change, [](Books& books) { books.is_advanced = false; });
+      edit_books(change, [](Books& books) { books.is_advanced = false; });
   });
   return std::move(decided->events);
 }
@@ -268,12 +266,12 @@ void fail_open_requests(OrderChange& change, std::string_view reason) {
 
 void observe_refused_reversal(OrderChange& change) {
   if (!change.payment().books || !reversal_due(change.order(), change.payment())) return;
-  book_rules::edit_books(change, [now = change.now()](Books& books) {
+  edit_books(change, [now = change.now()](Books& books) {
     books.reverse_again_at = now + delay_after_refusals(++books.refused_reversals);
   });
   fail_uncovered_requests(change);
   if (!reversal_due(change.order(), change.payment()))
-    return book_rules::edit_books(change, [](Books& books) { books.reverse_again_at.reset(); });
+    return edit_books(change, [](Books& books) { books.reverse_again_at.reset(); });
   // A refusal does not say what an earlier, unanswered reversal took. This call only reads that.
   auto read = gateway_call(GatewayEndpoint::reverse_transfer, change.order(), change.payment());
   read.amount = reversed_of(change.payment());
@@ -394,7 +392,7 @@ Order::Decision decide_books(const Order::State& order, const Order::Offset& off
   if (payment->books->credited != offset.credited) return change.finish();
   const std::int64_t debt = position_of(order, *payment)[LedgerAccount::receivable];
   const std::int64_t amount = std::clamp<std::int64_t>(offset.amount.minor, 0, debt);
-  book_rules::edit_books(change, [amount](Books& books) { books.credited.minor -= amount; });
+  edit_books(change, [amount](Books& books) { books.credited.minor -= amount; });
   if (offset.is_last && amount < debt) fail_uncovered_requests(change);
   return change.finish();
 }
@@ -408,7 +406,7 @@ Order::Decision decide_books(const Order::State& order, const Order::Instruct& t
     if (!change.payment().books) return;
     const bool owes = position_of(change.order(), change.payment())[LedgerAccount::owed] != 0;
     const bool is_sale = change.order().captured_payment() == &change.payment();
-    book_rules::edit_books(change, [&](Books& books) {
+    edit_books(change, [&](Books& books) {
       if (told.instruction == release) {
         if (books.hold) books.hold->is_released = true;
         return;
@@ -435,10 +433,12 @@ Order::Decision decide_books(const Order::State& order, const Order::AdoptPaymen
   OrderChange change{order, adopt.payment, now};
   // The shop is at fault, so the buyer does not wait for the payee's money.
   Books books = adopt.books;
-  books.is_advanced = order.status != Order::Status::created;
+  // The restore may have lost what a basket had prepared.
+  const bool pays = order.status == Order::Status::created && !order.basket;
+  books.is_advanced = !pays;
   change.record<Order::PaymentAdopted>(adopt.terms, books, adopt.intent, now, adopt.lost,
                                        adopt.is_undone);
-  if (order.status == Order::Status::created) {
+  if (pays) {
     change.record<Order::Paid>(adopt.charge, now);
     return change.finish();
   }

@@ -48,6 +48,13 @@ class OrderChange {
   Accepted<Order::Event, Order::Effect> accepted_;
 };
 
+template <class Edit>
+void edit_books(OrderChange& change, Edit edit) {
+  Books books = change.payment().books.value();
+  edit(books);
+  if (books != *change.payment().books) change.record<Order::BooksChanged>(std::move(books));
+}
+
 [[nodiscard]] inline Order::GatewayCall gateway_call(GatewayEndpoint endpoint,
                                                      const Order::State& order,
                                                      const Order::Payment& payment) {
@@ -60,6 +67,32 @@ class OrderChange {
 
 // O2: there is exactly one while the order awaits payment.
 [[nodiscard]] const Order::Payment& payment_in_flight(const Order::State& order);
+
+[[nodiscard]] Order::Decision settle_payment(const Order::State& order,
+                                             const Order::Payment& payment,
+                                             const Order::Captured& captured, TimeMs now);
+[[nodiscard]] Order::Decision settle_payment(const Order::State& order,
+                                             const Order::Payment& payment,
+                                             const Order::Refused& refused, TimeMs now);
+
+// ---- order_baskets.cpp
+
+[[nodiscard]] Order::Decision open_order(const Order::Open& open, TimeMs now);
+// Whether the order may be paid by a basket, or without one.
+[[nodiscard]] std::optional<Rejection> why_not_paid_so(const Order::State& order,
+                                                       const Order::StartPayment& start);
+[[nodiscard]] Order::StartPayment as_payment_of(const Basket& basket, Order::StartPayment start);
+Order::Decision decide_basket(const Order::State&, const Order::Open&, TimeMs);
+Order::Decision decide_basket(const Order::State&, const Order::Contribute&, TimeMs);
+Order::Decision decide_basket(const Order::State&, const Order::Conclude&, TimeMs);
+Order::Decision decide_basket(const Order::State&, const Order::NoteReturn&, TimeMs);
+Order::Decision decide_basket(const Order::State&, const Order::ConfirmReturn&, TimeMs);
+Order::Decision decide_basket(const Order::State&, const Order::DropNight&, TimeMs);
+// A basket has only one payment.
+[[nodiscard]] std::vector<Order::Event> end_declined_basket(const Order::State& order, TimeMs now);
+void tell_other_orders(const Order::State& before, const Order::Command& command,
+                       const Order::State& after, std::vector<Order::Effect>& effects);
+[[nodiscard]] std::optional<TimeMs> waits_for_other_orders_since(const Order::State& order);
 
 // ---- order_events.cpp
 
@@ -92,10 +125,12 @@ inline constexpr std::size_t reported_records_max = 200;
 
 // Decides whether it reverses the gateway's transfer or waits for the payee's money.
 void record_refund(OrderChange& change, Refund refund);
-// Those whose money has gone back. `relists` applies to tickets that no refund names.
+// Those whose money has gone back, or to a basket. `relists` applies to tickets that no refund
+// names.
 void take_back_tickets(OrderChange& change, bool relists = false);
 // Whether amounts that name no ticket have returned the whole payment.
 [[nodiscard]] bool ends_all_tickets(const Order::State& order, const Order::Payment& payment);
+[[nodiscard]] bool is_disputed(const Order::Payment& payment);  // a dispute is open or lost
 [[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
 // All that it owes is in refunds that wait for the shop's balance at the gateway.
 [[nodiscard]] bool only_awaits_funds(const Order::State& order, const Order::Payment& payment);

@@ -29,6 +29,8 @@ void apply(Order::State& order, const Order::Placed& e) {
   order.deadline = e.deadline;
   order.show = e.show;
   order.resale = e.resale;
+  order.basket = e.basket;
+  order.gift_card = e.gift_card;
 }
 
 void apply(Order::State& order, const Order::PaymentStarted& e) {

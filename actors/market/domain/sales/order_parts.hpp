@@ -10,6 +10,7 @@
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/pricing.hpp"
 #include "actors/market/domain/sales/bank_account.hpp"
+#include "actors/market/domain/sales/basket.hpp"
 #include "actors/market/domain/sales/payment.hpp"
 #include "base/phrase.hpp"
 
@@ -70,6 +71,7 @@ struct OrderedShow {
   AddedField<OrderCounting, 14> counting = {};
   AddedField<PayLater, 14> pay_later = {};
   AddedField<bool, 14> asks_for_address = {};  // true or empty: its invoice should name the buyer
+  AddedField<BasketTerms, 14> basket_terms = {};
   bool operator==(const OrderedShow&) const = default;
 
   [[nodiscard]] std::span<const OrderedSeat> tickets() const;

@@ -59,6 +59,7 @@ Order::Decision decide_later(const Order::State& order, const Order::RecordRecei
   OrderChange change{order, money.payment, now};
   if (order.find_payment(money.payment)) return change.finish();
   if (!order.pay_later() || order.is_free()) return reject(Rejection::not_payable_later);
+  if (order.basket_terms()) return reject(Rejection::basket_refused);
   if (order.status == Order::Status::awaiting_payment) return reject(Rejection::payment_in_flight);
   // Declined cards do not count, so that they cannot keep the buyer from paying in another way.
   if (static_cast<std::size_t>(std::ranges::count(order.payments, Order::PaymentStatus::unapplied,

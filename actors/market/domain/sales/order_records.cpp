@@ -46,11 +46,11 @@ Order::Decision decide_records(const Order::State& order, const Order::SetContac
   if (set.contact == Contact{} && (order.contact || order.answers))
     return record_rules::recording({Order::ContactErased{order.buyer}});
   if (set.contact == order.contact.value_or(Contact{})) return record_rules::recording({});
-  if (!order.show || (order.resale && order.resale->by_payout) ||
+  if ((!order.show && !order.gift_card) || (order.resale && order.resale->by_payout) ||
       (!set.contact.email.empty() && !order_of_guest(order.buyer)) ||
       order.contact_changes.value_or(0) >= Order::contact_changes_max)
     return reject(Rejection::contact_not_changeable);
-  std::vector<Order::Event> events{Order::ContactSet{order.buyer, order.show->seller, set.contact}};
+  std::vector<Order::Event> events{Order::ContactSet{order.buyer, *order.payee(), set.contact}};
   if (order.guest && !set.contact.email.empty() &&
       set.contact.email != order.contact.value_or(Contact{}).email) {
     events.emplace_back(
@@ -95,7 +95,7 @@ Order::Decision decide_records(const Order::State& order, const Order::Assign& a
         Order::GuestSet{assign.buyer, record_rules::with_new_link(*order.guest, now)});
   } else if (auto contact = order.contact) {
     contact->email.clear();
-    events.emplace_back(Order::ContactSet{assign.buyer, order.show.value().seller, *contact});
+    events.emplace_back(Order::ContactSet{assign.buyer, *order.payee(), *contact});
   }
   return record_rules::recording(std::move(events));
 }

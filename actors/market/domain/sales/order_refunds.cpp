@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "base/invariant.hpp"
@@ -26,7 +27,8 @@ bool names_ticket(const std::vector<TicketId>& tickets, const TicketId& ticket) 
 }
 
 std::int64_t returned_of(const Order::Payment& payment) {
-  return accepted_refunds(payment).minor + sum_in(payment.disputes, Dispute::Status::lost);
+  return accepted_refunds(payment).minor + sum_in(payment.disputes, Dispute::Status::lost) +
+         given_by(payment).minor;
 }
 
 std::int64_t returned_by_gateway(const Order::Payment& payment) {
@@ -197,14 +199,10 @@ void settle_late_money(OrderChange& change, std::int64_t returned_before) {
 }
 
 bool is_covered(const Order::Payment& payment, const TicketId& ticket) {
+  if (contribution_with(payment, ticket)) return true;
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
     return each.status != Refund::Status::failed && names_ticket(each.tickets, ticket);
   });
-}
-
-bool is_disputed(const Order::Payment& payment) {
-  return payment.has_dispute_in(Dispute::Status::open) ||
-         payment.has_dispute_in(Dispute::Status::lost);
 }
 
 // Later than the sale and earlier returns, whatever the clock says: the time tells their reminders
@@ -382,12 +380,20 @@ std::optional<Rejection> refund_only(Money amount, const Order::State& order, Mo
   return std::nullopt;
 }
 
+// What a basket sends back becomes a debt, which nobody has requested.
+std::size_t requested_refunds(const Order::Payment& payment) {
+  if (!payment.basket() && contributions_of(payment).empty()) return payment.refunds.size();
+  return static_cast<std::size_t>(
+      std::ranges::count_if(payment.refunds, [](const Refund& each) { return !each.attempt; }));
+}
+
 // The seller's terms grant it, so it follows the rules of a seller's refund.
 std::optional<Rejection> return_for_fee(Money fee, const Order::State& order, Money prices,
                                         Refund& refund) {
   const Order::Payment& payment = *order.captured_payment();
-  if (order.resale || payment.counter() || has_returned_an_amount(order, payment) ||
-      refund.amount < prices)
+  const bool is_season = payment.basket() && payment.basket()->is_season;
+  if (order.resale || counter_tender(payment) || is_season ||
+      has_returned_an_amount(order, payment) || refund.amount < prices)
     return Rejection::not_returnable;
   for (const LineItem& item : order.items())
     if (refund.names(item.ticket) && !order.is_extra(item.ticket))
@@ -420,14 +426,16 @@ void record_refund(OrderChange& change, Refund refund) {
                              payment.reversed == Money{} && !may_be_reversing &&
                              !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
                              books.credited == Money{} && books.covers.empty() && !books.resale;
-  const bool is_settled = !moves_money || books.counter;
-  if (is_settled) refund.status = Refund::Status::succeeded;
+  bool is_settled = !moves_money || books.counter;
   if (!is_settled && payment.books && !refund.reverses_transfer && !is_advanced && !is_operators) {
     OrderChange trial{change.order(), payment.id, change.now()};
     trial.record<Order::RefundChanged>(refund);
     if (position_of(trial.order(), trial.payment())[LedgerAccount::receivable] > 0)
       refund.awaits_cover = true;
   }
+  // From here on the basket owes the money, whatever its gateway says.
+  if (books.basket && !refund.awaits_cover) is_settled = true;
+  if (is_settled) refund.status = Refund::Status::succeeded;
   change.record<Order::RefundChanged>(std::move(refund));
   if (books.needs_review) fail_uncovered_requests(change);  // nothing would cover it
   if (is_settled) take_back_tickets(change);
@@ -461,17 +469,23 @@ void take_back_tickets(OrderChange& change, bool relists) {
           const bool counts = each.is_accepted() || (payment.books && each.has_bounced());
           return counts && each.names(item.ticket);
         });
-    const bool is_refunded = refund != payment.refunds.end();
-    if (change.order().find_resale(item.ticket)) continue;
+    const Contribution* exchange = contribution_with(payment, item.ticket);
+    const bool is_refunded = exchange || refund != payment.refunds.end();
+    if (change.order().find_resale(item.ticket) || (exchange && !exchange->is_committed)) continue;
     // A resale that was voided is still undone once its money has gone back.
     const TicketReturn* earlier = change.order().find_return(item.ticket);
     if ((earlier && !(to_reseller && earlier->void_reason)) || !(is_refunded || all_returned))
       continue;
-    TicketReturn returned{item.ticket, !to_reseller && (is_refunded ? refund->relist : relists),
-                          next_return_time(change)};
+    const bool goes_on_sale = exchange || (is_refunded ? refund->relist : relists);
+    TicketReturn returned{item.ticket, !to_reseller && goes_on_sale, next_return_time(change)};
     if (to_reseller) returned.to_reseller = true;
     change.record(Order::Event{Order::TicketReturned{change.order().buyer, returned}});
   }
+}
+
+bool is_disputed(const Order::Payment& payment) {
+  return payment.has_dispute_in(Dispute::Status::open) ||
+         payment.has_dispute_in(Dispute::Status::lost);
 }
 
 bool has_refund_in(const Order::Payment& payment, Refund::Status status) {
@@ -524,6 +538,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   if (!payment) return reject(Rejection::order_not_paid);
   OrderChange change{order, payment->id, now};
   if (payment->find_refund(request.refund)) return change.finish();
+  if (order.basket) return reject(Rejection::basket_refused);  // its orders are refunded instead
   const auto items = order.items();
   for (const TicketId& ticket : request.tickets)
     if (std::none_of(items.begin(), items.end(),
@@ -544,6 +559,9 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
     if (*request.amount <= Money{} || *request.amount > most)
       return reject(Rejection::refund_too_large);
     refund.amount = *request.amount;
+  } else if (order.gift_card) {
+    refund.amount = free_value_of(order);
+    if (refund.amount == Money{}) return change.finish();
   } else {
     const Money prices =
         choose_tickets(order, *payment, with_leftover_extras(order, request), refund);
@@ -563,7 +581,8 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   INVARIANT(refund.amount >= Money{} && refund.amount <= refundable(order, *payment));
   if (is_disputed(*payment)) return reject(Rejection::payment_disputed);
   if (reaches_resold_prices(change, refund)) return reject(Rejection::partly_refunded);
-  if (payment->refunds.size() >= Order::refunds_max + items.size() - 1)
+  if (requested_refunds(*payment) >=
+      Order::refunds_max + std::max<std::size_t>(items.size(), 1) - 1)
     return reject(Rejection::too_many_refunds);
   record_refund(change, std::move(refund));
   return change.finish();
@@ -597,7 +616,7 @@ Order::Decision note_resale(const Order::State& order, const TicketResale& resal
 
 std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now) {
   const Order::Payment* payment = order.captured_payment();
-  if (!payment || is_disputed(*payment)) return {};
+  if (!payment || is_disputed(*payment) || has_prepared_contribution(*payment)) return {};
   if (payment->counter() && !order.is_free()) return {};  // owed until the box office pays it out
   auto bytes = payment->id.bytes();
   bytes.back() ^= 2U;

@@ -86,6 +86,7 @@ std::optional<std::size_t> Order::State::position_of(const TicketId& line) const
 }
 
 std::vector<LineItem> Order::State::items() const {
+  if (!has_tickets()) return {};
   const Payment* payment = captured_payment();
   const Money fee = payment ? payment->terms.fee : Money{};
   if (!show) return {{ticket.id, ticket.title, ticket.price, fee}};
@@ -119,6 +120,8 @@ const TicketResale* Order::State::find_resale(const TicketId& id) const {
 const UserId* Order::State::payee() const {
   if (is_lost && !payments.empty()) return &payments.front().books.value().payee;
   if (resale) return resale->by_payout ? &resale->reseller : &resale->seller;
+  if (basket) return &basket->seller;
+  if (gift_card) return &gift_card->seller;
   return show ? &show->seller : nullptr;
 }
 
@@ -140,7 +143,7 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
 
 // Each is cleared by the ticket event with its time. A resold ticket records no more such events.
 void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out) {
-  if (order.is_lost) return;
+  if (order.is_lost || !order.has_tickets()) return;
   if (!order.show) {
     const TicketReturn* returned = order.find_return(order.ticket.id);
     if (returned && returned->to_reseller) return;  // clearing tells the ticket
@@ -159,6 +162,7 @@ void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& 
   const auto is_for_ticket = [](const Order::Effect& effect) {
     return std::holds_alternative<Order::TellTicket>(effect);
   };
+  if (!order.has_tickets()) std::erase_if(effects, is_for_ticket);
   if (order.show && std::erase_if(effects, is_for_ticket) > 0)
     effects.emplace_back(Order::outcome_for_seats(order));
 }
@@ -167,10 +171,10 @@ std::vector<Order::Event> paid_without_gateway(const UserId& buyer,
                                                const Order::StartPayment& start, TimeMs now) {
   const bool is_at_counter = start.books && start.books->counter;
   const std::string charge{is_at_counter ? Order::counter_charge : Order::no_charge};
-  return {
-      Order::PaymentStarted{
-          buyer, start.payment, {}, now, is_at_counter ? start.terms : PaymentTerms{}, start.books},
-      Order::Paid{buyer, start.payment, charge, now}};
+  const PaymentTerms terms =
+      is_at_counter || start.has_parts_prepared ? start.terms : PaymentTerms{};
+  return {Order::PaymentStarted{buyer, start.payment, {}, now, terms, start.books},
+          Order::Paid{buyer, start.payment, charge, now}};
 }
 
 void tell_voucher(const Order::State& order, bool is_used, std::vector<Order::Effect>& effects) {

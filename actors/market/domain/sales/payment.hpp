@@ -27,6 +27,11 @@ struct LineItem {
 // Whether a payment moves real money. `unrecorded` counts as real.
 enum class PaymentMode : std::uint8_t { unrecorded = 1, sandbox = 2, test = 3, live = 4 };
 
+// How the seller has taken money.
+enum class Tender : std::uint8_t { cash = 1, terminal, complimentary, transfer };
+constexpr Tender last_of(Tender) { return Tender::transfer; }
+[[nodiscard]] std::string_view name_of(Tender tender);
+
 // Fixed when a payment starts, so that a retry sends the same parameters after settings change.
 struct PaymentTerms {
   PaymentMode mode = PaymentMode::unrecorded;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -81,8 +82,12 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
 }
 
 std::int64_t granted_of(const Order::State& order, const Payment& payment) {
-  if (!is_sale(payment) || order.is_called_off) return order.total().minor;
-  if (payment.refunds.empty() && order.returns.empty() && order.resold.empty()) return 0;
+  if (!is_sale(payment) || order.is_called_off)
+    return order.total().minor - prepared_by(payment).minor;
+  if (order.basket) return basket_returns(order).to_own_payment.minor;
+  if (payment.refunds.empty() && order.returns.empty() && order.resold.empty() &&
+      contributions_of(payment).empty())
+    return 0;
   std::int64_t sum = 0;
   for (const LineItem& line : order.items()) sum += due_for_line(order, payment, line);
   for (const Refund& refund : payment.refunds)
@@ -102,9 +107,10 @@ std::int64_t repaid_forfeits(const Order::State& order, const Payment& payment) 
   return std::min(gone.unasked(), std::clamp<std::int64_t>(unpaid, 0, prices));
 }
 
-// What Usher's own refunds have to add up to.
+// What Usher's own refunds have to add up to. An exchange stands in for a refund.
 std::int64_t promised_of(const Order::State& order, const Payment& payment) {
-  return granted_of(order, payment) - repaid_forfeits(order, payment);
+  const std::int64_t exchanged = order.gift_card ? 0 : given_by(payment).minor;
+  return granted_of(order, payment) - repaid_forfeits(order, payment) - exchanged;
 }
 
 // Of Usher's own refunds. A buyer never gets back more than the payment by them.
@@ -120,6 +126,7 @@ struct Division {
   std::int64_t covered = 0;
   std::int64_t kept =
       0;  // for the payee and the shop; a chargeback after a refund makes it negative
+  std::int64_t on_card = 0;  // the balance of a gift card, which is not kept yet
   std::int64_t commission = 0;
   std::int64_t withheld = 0;
 
@@ -142,6 +149,10 @@ Division division_of(const Order::State& order, const Payment& payment) {
     for (const Cover& each : payment.books->covers) money.covered += each.amount.minor;
   money.kept =
       total - gone.sent - gone.manual - gone.dashboard - gone.lost - money.owed + money.covered;
+  money.kept -= given_by(payment).minor;
+  if (order.basket && is_sale(payment)) money.kept -= total - granted_of(order, payment);
+  if (order.gift_card) money.on_card = std::max<std::int64_t>(0, money.kept);
+  money.kept -= money.on_card;
   money.commission = fee_left(order, payment, total - money.kept);
   money.withheld = standing_of(order, payment).withheld.minor;
   return money;
@@ -162,10 +173,39 @@ std::int64_t credited_of(const Payment& payment) {
   return payment.books ? payment.books->credited.minor : 0;
 }
 
+// The fee, and what earlier amounts had refunded of the line.
+Money kept_from_exchange(const Order::State& order, const Contribution& exchange,
+                         const TicketId& ticket) {
+  std::vector<Money> prices;
+  Money kept{-exchange.amount.minor};
+  for (const OrderedSeat& line : order.show.value().seats)
+    kept.minor += prices.emplace_back(exchange.names(line.ticket) ? line.price : Money{}).minor;
+  return spread(kept, prices)[order.position_of(ticket).value()];
+}
+
+void add_basket_postings(const Order::State& order, const Payment& payment, Balances& position) {
+  using enum LedgerAccount;
+  if (!payment.books || !is_sale(payment)) return;
+  position.add(order.gift_card ? basket_payments : basket_refunds, -given_by(payment).minor);
+  if (!order.basket) return;
+  const BasketReturns returns = basket_returns(order);
+  for (std::size_t i = 0; i < returns.by_part.size(); ++i) {
+    const BasketPart& part = order.basket->parts[i];
+    const std::int64_t returned = returns.by_part[i].minor;
+    if (part.kind == BasketPart::Kind::order) {
+      position.add(basket_payments, -part.amount.minor);
+      position.add(basket_refunds, returned);
+    } else {
+      position.add(part.kind == BasketPart::Kind::gift_card ? basket_payments : basket_refunds,
+                   part.amount.minor - returned);
+    }
+  }
+}
+
 Entry entry_head(const Order::State& order, const Payment& payment, TimeMs at) {
   const bool is_resale = order.resale && order.resale->by_payout;
   const EntrySource source{.payment = payment.id,
-                           .ticket = order.ticket.id,
+                           .ticket = order.has_tickets() ? order.ticket.id : TicketId{},
                            .is_for_show = order.show.has_value(),
                            .is_sale = is_sale(payment),
                            .is_resale = is_resale,
@@ -192,6 +232,8 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
     return position;
   }
   const auto money = position_rules::division_of(order, payment);
+  position_rules::add_basket_postings(order, payment, position);
+  position.add(gift_cards, -money.on_card);
   if (payment.counter()) {
     position.add(counter_sales, order.total().minor);
     position.add(counter_refunds, -money.gone.sent);
@@ -199,8 +241,9 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
     position.add(counter_takings, -money.kept);
     return position;
   }
-  position.add(charges, order.total().minor);
-  position.add(refunds, -money.gone.sent - money.gone.dashboard);
+  position.add(payment.basket() ? basket_payments : charges, order.total().minor);
+  position.add(payment.basket() ? basket_refunds : refunds,
+               -money.gone.sent - money.gone.dashboard);
   position.add(other_refunds, -money.gone.manual);
   position.add(disputes, -money.gone.lost - money.gone.open);
   position.add(disputed, money.gone.open);
@@ -208,7 +251,7 @@ Balances position_of(const Order::State& order, const Order::Payment& payment) {
   position.add(commission, -money.commission);
   position.add(cover, money.covered - money.withheld);
   if (!pays_out(payment)) {
-    position.add(takings, -money.share());
+    position.add(counter_tender(payment) ? counter_takings : takings, -money.share());
     return position;
   }
   const auto paid = position_rules::paid_directly(order, payment, reversed_of(payment).minor);
@@ -274,6 +317,8 @@ bool is_forfeited(const Order::State& order, const TicketId& ticket) {
 }
 
 bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
+  if (const Contribution* exchange = contribution_with(payment, ticket))
+    return exchange->is_committed;
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::is_standing_request(refund) && refund.names(ticket);
   });
@@ -283,6 +328,8 @@ bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
 Money kept_from_refund(const Order::State& order, const TicketId& ticket) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment) return {};
+  if (const Contribution* exchange = contribution_with(*payment, ticket))
+    return position_rules::kept_from_exchange(order, *exchange, ticket);
   const auto refund = std::ranges::find_if(payment->refunds, [&](const Refund& each) {
     return position_rules::is_standing_request(each) && each.names(ticket);
   });
@@ -305,6 +352,8 @@ bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket) {
 
 bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
                              const TicketId& ticket) {
+  if (const Contribution* exchange = contribution_with(payment, ticket))
+    return !exchange->is_committed;
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     if (refund.status != Refund::Status::requested) return false;
     return refund.tickets.empty() ? refundable(order, payment) == Money{} : refund.names(ticket);
@@ -326,7 +375,8 @@ Money unsent_debt(const Order::State& order, const Order::Payment& payment) {
 
 Money refundable(const Order::State& order, const Order::Payment& payment) {
   const auto gone = position_rules::returns_of(order, payment);
-  const std::int64_t used = gone.sent + gone.manual + gone.under_way + gone.unasked();
+  const std::int64_t used = gone.sent + gone.manual + gone.under_way + gone.unasked() +
+                            given_by(payment).minor + prepared_by(payment).minor;
   return {std::max<std::int64_t>(0, order.total().minor - used)};
 }
 
@@ -345,6 +395,14 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
                                                    position_rules::promised_of(order, payment);
   return gone.lost != 0 || pays_lost_debt ||
          std::any_of(payment.refunds.begin(), payment.refunds.end(), is_unnamed);
+}
+
+Money unexplained_refunds(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment || (!order.basket && contributions_of(*payment).empty())) return {};
+  const auto gone = position_rules::returns_of(order, *payment);
+  return std::max(Money{gone.sent + gone.manual - position_rules::promised_of(order, *payment)},
+                  {});
 }
 
 Money accepted_refunds(const Order::Payment& payment) {
@@ -423,6 +481,7 @@ std::optional<Money> reversal_due(const Order::State& order, const Order::Paymen
 
 Money frozen_share(const Order::State& order, const Order::Payment& payment) {
   const auto money = position_rules::division_of(order, payment);
+  if (order.basket && position_rules::is_sale(payment)) return {money.gone.open};
   const std::int64_t share = std::max<std::int64_t>(0, money.share());
   const bool is_all = position_rules::standing_of(order, payment).is_frozen;
   return {is_all ? share : std::min(share, money.gone.open)};
@@ -496,7 +555,14 @@ std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
 
 SaleAmounts Order::State::amounts() const {
   const Payment* payment = captured_payment();
-  return payment ? balances_of(*this, *payment).amounts_with_counter() : SaleAmounts{};
+  if (!payment) return {};
+  SaleAmounts amounts = balances_of(*this, *payment).amounts_with_counter();
+  if (has_tickets()) return amounts;
+  // Only its own payment, without the value that passes through it.
+  const auto gone = position_rules::returns_of(*this, *payment);
+  amounts.gross = total();
+  amounts.refunded = {gone.sent + gone.manual + gone.dashboard};
+  return amounts;
 }
 
 }  // namespace usher

@@ -27,14 +27,15 @@ namespace usher {
 
 // ---- the buyer
 
-// A refund of the ticket was requested and not refused, so its price is the buyer's.
+// The ticket was exchanged, or its refund was requested and not refused, so its price is the
+// buyer's.
 [[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
 // The part of the ticket's price that its refund has left with the payee, such as a fee.
 [[nodiscard]] Money kept_from_refund(const Order::State& order, const TicketId& ticket);
 // The payment of a debt names the ticket. A restored order learns from that alone that the ticket
 // had left it, and that its price is the buyer's.
 [[nodiscard]] bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket);
-// A refund that will take the ticket back is waiting for the gateway.
+// A refund that will take the ticket back is waiting for the gateway, or its exchange is prepared.
 [[nodiscard]] bool has_requested_refund_of(const Order::State& order, const Order::Payment& payment,
                                            const TicketId& ticket);
 // The ticket was taken back, and has gone on sale or to its reseller.
@@ -50,6 +51,9 @@ namespace usher {
 [[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
 // The refunds that are pending or have succeeded, whoever made them.
 [[nodiscard]] Money accepted_refunds(const Order::Payment& payment);
+// What a basket or its source has refunded beyond what it was asked for. A restore has lost the
+// refund of the order that it was for.
+[[nodiscard]] Money unexplained_refunds(const Order::State& order);
 // What open and lost disputes have withdrawn.
 [[nodiscard]] Money disputed_of(const Order::State& order);
 // What the operator has paid back outside the gateway.

@@ -52,7 +52,7 @@ struct Show {
   static constexpr std::uint64_t plan_pieces_max = 512;
   static constexpr std::string_view removed_title = "Removed by the operator";
 
-  // On which buyers may return unused tickets that they still hold.
+  // On which buyers may return or exchange unused tickets that they still hold.
   struct ReturnTerms {
     DurationMs closes_before_ms = 0;  // the start
     Money fee = {};                   // for each ticket
@@ -95,6 +95,7 @@ struct Show {
     AddedField<PayLaterTerms, 14> pay_later = {};
     AddedField<Money, 14> resale_fee = {};     // never zero; only in a shop without payouts
     AddedField<Money, 14> address_above = {};  // a larger order is asked for an invoice address
+    AddedField<ReturnTerms, 14> exchanges = {};
     bool operator==(const Details&) const = default;
     [[nodiscard]] Pricing pricing() const;  // of a ticket
     [[nodiscard]] Pricing pricing(const std::optional<ExtraTerms>& extra) const;

@@ -18,7 +18,8 @@ Show::Details merged_details(Show::Details own, const Show::Model& before,
          &D::title, &D::description, &D::venue, &D::organizer, &D::address, &D::doors_at,
          &D::ends_at, &D::sale_opens_at, &D::sale_closes_at, &D::limit_per_buyer, &D::waiting_room,
          &D::offer_ms, &D::resale_cap_percent, &D::tax, &D::fee, &D::picture, &D::needs_account,
-         &D::returns, &D::questions, &D::pay_later, &D::resale_fee, &D::address_above);
+         &D::returns, &D::questions, &D::pay_later, &D::resale_fee, &D::address_above,
+         &D::exchanges);
   if (!own.grid) own.grid = after.details.grid;
   return own;
 }

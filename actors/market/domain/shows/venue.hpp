@@ -1,4 +1,5 @@
-// What a seller keeps apart from any show: saved halls, and the sites that may embed its programme.
+// What a seller keeps apart from any show: saved halls, seasons, whether it sells gift cards, and
+// the sites that may embed its programme.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/shows/season.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 #include "base/phrase.hpp"
@@ -23,6 +25,7 @@ struct Venue {
 
   static constexpr std::size_t halls_max = 100;
   static constexpr std::size_t sites_max = 20;
+  static constexpr std::size_t seasons_max = 50;
 
   struct Hall {
     HallId id;
@@ -34,7 +37,11 @@ struct Venue {
   struct State {
     std::vector<Hall> halls = {};         // oldest first
     std::vector<std::string> sites = {};  // origins, such as "https://theatre.example"
+    std::vector<Season> seasons = {};     // oldest first
+    bool sells_gift_cards = false;
+    bool has_sold_gift_cards = false;  // or has offered them, so that some may exist
     bool operator==(const State&) const = default;
+    [[nodiscard]] const Season* season(const SeasonId& id) const;
     [[nodiscard]] const Hall* hall(const HallId& id) const;
   };
 
@@ -54,11 +61,32 @@ struct Venue {
     std::vector<std::string> sites;
     bool operator==(const SetSites&) const = default;
   };
+  struct SaveSeason {  // the caller has checked its shows
+    static constexpr std::uint16_t since = 14;
+    Season season;
+    bool operator==(const SaveSeason&) const = default;
+  };
+  struct RemoveSeason {
+    static constexpr std::uint16_t since = 14;
+    SeasonId id;
+    bool operator==(const RemoveSeason&) const = default;
+  };
+  struct OpenRenewals {
+    static constexpr std::uint16_t since = 14;
+    SeasonId id;
+    bool operator==(const OpenRenewals&) const = default;
+  };
+  struct OfferGiftCards {
+    static constexpr std::uint16_t since = 14;
+    bool is_on = false;
+    bool operator==(const OfferGiftCards&) const = default;
+  };
   struct Changed {
     State venue;
     bool operator==(const Changed&) const = default;
   };
-  using Command = std::variant<SaveHall, RemoveHall, SetSites>;
+  using Command = std::variant<SaveHall, RemoveHall, SetSites, SaveSeason, RemoveSeason,
+                               OpenRenewals, OfferGiftCards>;
   using Event = std::variant<Changed>;
   using Effect = std::monostate;
   using Decision = Decided<Event, Effect>;

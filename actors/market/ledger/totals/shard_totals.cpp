@@ -69,7 +69,7 @@ void ShardTotals::Takings::add(TimeMs at, const Bucket& more) {
 
 void ShardTotals::Month::add(const Entry& entry, std::int64_t sign) {
   const bool is_sale = entry.source && entry.source->is_sale;
-  if (is_sale && entry.source->is_first) count += sign;
+  if (is_sale && entry.source->is_first && entry.source->has_tickets()) count += sign;
   (is_sale ? sales : other).add(entry.postings, sign);
 }
 

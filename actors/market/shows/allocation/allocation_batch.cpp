@@ -398,6 +398,7 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   INVARIANT(is_accepted);
 
   const auto placed = transaction_.seen<Order>(id).state;
+  if (placed->basket_terms()) return true;
   const AtCounter* sale = hold && hold->counter && !hold->pay_later() ? &*hold->counter : nullptr;
   if (sale || (hold && placed->is_free() && !placed->awaits_proof()))
     complete_at_once(placement, sale);
@@ -413,9 +414,10 @@ bool AllocationBatch::stage_records(const Placement& placement, const Allocator:
   if (hold.guest) {
     stage(Order::SetContact{hold.guest->contact});
     stage(Order::SetGuest{hold.guest->guest});
-  } else if (hold.pay_later()) {
+  } else if (hold.pay_later() || hold.basket_terms()) {
     stage(Order::SetContact{hold.counter ? hold.counter->contact : hold.additions->contact});
-    if (hold.counter) stage(Order::SetGuest{{hold.additions->language}});
+    if (hold.counter && order_of_guest(hold.buyer))
+      stage(Order::SetGuest{{hold.additions->language}});
   }
   if (hold.terms) stage(Order::AcceptTerms{hold.buyer, *hold.terms});
   if (!placement.answers.given.empty()) stage(Order::SetAnswers{placement.answers});

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/shows/season.hpp"
 #include "actors/market/domain/shows/voucher.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
@@ -46,8 +47,13 @@ struct OrderAdditions {
   TimeMs pay_by = 0;          // of a reservation by staff
   std::string language = {};  // likewise, for its mail
   Contact contact = {};       // of an account that pays later, for its invoice
+  std::optional<BasketTerms> basket_terms = {};
+  std::vector<CategoryPrice> season_prices = {};  // this night's share of them
+  std::string season_seats = {};  // if set, only these are picked; see Availability::free_seats
 
-  [[nodiscard]] bool empty() const { return extras.empty() && answers.given.empty() && !pay_later; }
+  [[nodiscard]] bool empty() const {
+    return extras.empty() && answers.given.empty() && !pay_later && !basket_terms;
+  }
 };
 
 struct QuotaCounts {
@@ -142,6 +148,11 @@ struct Allocator {
     [[nodiscard]] const PayLater* pay_later() const {
       return additions && additions->pay_later ? &*additions->pay_later : nullptr;
     }
+    [[nodiscard]] const BasketTerms* basket_terms() const {
+      return additions && additions->basket_terms ? &*additions->basket_terms : nullptr;
+    }
+    // The tickets of this show that an exchange gives up for it.
+    [[nodiscard]] std::uint64_t replaced_in(const ShowId& show) const;
     [[nodiscard]] std::uint64_t tickets() const;  // each item counts at most one too many
     [[nodiscard]] std::uint64_t extras() const;   // likewise
     [[nodiscard]] const UserId& counted_as() const { return guest ? guest->counted_as : buyer; }
@@ -211,9 +222,17 @@ struct Allocator {
     std::vector<std::uint64_t> changed;      // see changed_places()
     std::optional<Show::ChangePlan> change;  // nullopt: it only checks
   };
+  // Prepares tickets of a paid order for a basket, and restricts them. Without `amount` it only
+  // checks, and answers with the order as it would be.
+  struct Offer {
+    static constexpr std::uint16_t since = 14;
+    OrderId basket;
+    SurrenderedTickets tickets;
+    std::optional<Money> amount;  // it is refused if they give another one by now
+  };
   using Command =
       std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList, LeaveList,
-                   ReadPlace, ReadHolds, Clear, Refund, Move, Assign, Replan>;
+                   ReadPlace, ReadHolds, Clear, Refund, Move, Assign, Replan, Offer>;
 
   struct State {
     std::optional<Order::State>

@@ -25,6 +25,7 @@ const OrderId* ClearingBatch::order_in(const Allocator::Command& command) {
   if (const auto* clear = std::get_if<Allocator::Clear>(&command)) return &clear->order;
   if (const auto* move = std::get_if<Allocator::Move>(&command)) return &move->order;
   if (const auto* wanted = std::get_if<Allocator::Assign>(&command)) return &wanted->order;
+  if (const auto* offer = std::get_if<Allocator::Offer>(&command)) return &offer->tickets.order;
   const auto* refund = std::get_if<Allocator::Refund>(&command);
   return refund ? &refund->order : nullptr;
 }
@@ -96,25 +97,30 @@ void ClearingBatch::clear_and_commit() {
   for (Request& request : requests_) {
     if (request.answer || !request.ask.done) continue;
     const OrderId& id = *order_in(request.ask.command);
-    const auto* refund = std::get_if<Allocator::Refund>(&request.ask.command);
-    const auto* move = std::get_if<Allocator::Move>(&request.ask.command);
-    const auto* owner = std::get_if<Allocator::Assign>(&request.ask.command);
-    if ((refund || move || owner) && now_ > request.ask.options.deadline) {
+    if (!std::holds_alternative<Allocator::Clear>(request.ask.command) &&
+        now_ > request.ask.options.deadline) {
       request.answer.emplace(failed_with(Failure::timed_out));
       continue;
     }
-    const auto done = owner  ? assign(*owner)
-                      : move ? move_seats(*move)
-                             : clear(id, refund ? &refund->request : nullptr);
-    request.answer.emplace(done.map([&] {
-      const auto cleared = transaction_.seen<Order>(id);
+    request.answer.emplace(decide(id, request.ask.command).map([&](Order::State decided) {
       auto answer = std::make_shared<Allocator::State>();
-      answer->order = *cleared.state;
-      return Seen<Allocator>{cleared.version, std::move(answer)};
+      answer->order = std::move(decided);
+      return Seen<Allocator>{transaction_.seen<Order>(id).version, std::move(answer)};
     }));
   }
   stage_missed_notices();
   transaction_.commit(std::exchange(done_, {}));
+}
+
+Answered<Order::State> ClearingBatch::decide(const OrderId& id, const Allocator::Command& command) {
+  if (const auto* offered = std::get_if<Allocator::Offer>(&command)) return offer(*offered);
+  const auto* refund = std::get_if<Allocator::Refund>(&command);
+  const auto* move = std::get_if<Allocator::Move>(&command);
+  const auto* owner = std::get_if<Allocator::Assign>(&command);
+  const auto done = owner  ? assign(*owner)
+                    : move ? move_seats(*move)
+                           : clear(id, refund ? &refund->request : nullptr);
+  return done.map([&] { return *order(id); });
 }
 
 Answered<void> ClearingBatch::clear(const OrderId& id, const Order::RequestRefund* refund) {
@@ -198,11 +204,15 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
   const Show::State* show = request.by_holder && stock_ ? &stock_->inventory.show() : nullptr;
   const auto closes_at = show ? show->returns_close_at() : std::nullopt;
   if (closes_at && now_ < *closes_at) request.return_fee = show->details.returns.value().fee;
-  const auto after = after_refund(*before, request, now_);
+  const auto after = after_command(*before, request, now_);
   if (!after && after.error() == Rejection::not_owner && closes_at)
     return rejected_as(Rejection::not_returnable,
                        phrase("Tickets could be returned until {0}",
                               time_phrase(*closes_at, show->details.time_zone)));
+  const Order::Payment* paid = before->captured_payment();
+  if (!after && after.error() == Rejection::not_returnable && paid->basket() &&
+      paid->basket()->is_season)
+    return rejected_as(after.error(), phrase("A season can only be returned whole"));
   if (!after) return rejected_as(after.error());
   for (const LineItem& line : before->items())
     if (const auto why = why_not_taken_back(id, *before, *after, line.ticket, *ticket(line.ticket),

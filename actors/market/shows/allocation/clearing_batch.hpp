@@ -51,6 +51,8 @@ class ClearingBatch {
   void include_tickets();
   void include_other_orders();
   void clear_and_commit();
+  // Gives the order as the command leaves it.
+  [[nodiscard]] Answered<Order::State> decide(const OrderId& id, const Allocator::Command& command);
 
   [[nodiscard]] Answered<void> clear(const OrderId& id, const Order::RequestRefund* refund);
   void catch_up(const OrderId& id, const TicketId& ticket);
@@ -71,6 +73,10 @@ class ClearingBatch {
   // These two are in seat_moves.cpp.
   [[nodiscard]] Answered<void> move_seats(const Allocator::Move& wanted);
   void exchange(const OrderId& id, const SeatMove& move, const Inventory::Pick& pick, CodeId code);
+
+  // These two are in ticket_offers.cpp.
+  [[nodiscard]] Answered<Order::State> offer(const Allocator::Offer& wanted);
+  [[nodiscard]] Answered<std::vector<TicketId>> offered_tickets(const SurrenderedTickets& given);
 
   [[nodiscard]] OrderState order(const OrderId& id) const {
     return transaction_.seen<Order>(id).state;

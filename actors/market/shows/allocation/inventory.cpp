@@ -283,16 +283,24 @@ Inventory::Buyer Inventory::counts_of(const std::string& buyer) const {
 
 // Anybody can type an address, so a guest is never told what it holds.
 Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
-  if (auto within = hold.guest ? check_order_size(count) : check_limit(hold.buyer, count); !within)
+  const std::uint64_t replaced = hold.replaced_in(id_);
+  if (auto within =
+          hold.guest || replaced > 0 ? check_order_size(count) : check_limit(hold.buyer, count);
+      !within)
     return within;
   const Buyer buyer = counts_of(hold.counted_as().text);
   std::uint64_t has = buyer.tickets;
   if (hold.ties)
     for (const std::string& other : ties_.others(*hold.ties, hold.counted_as().text))
       has += counts_of(other).tickets;
-  if (const std::uint64_t limit = show_.details.limit_per_buyer; limit != 0 && has + count > limit)
+  if (const std::uint64_t limit = show_.details.limit_per_buyer;
+      limit != 0 && count > replaced && has + count > limit + replaced)
     return rejected_as(Rejection::buyer_limit,
                        phrase("This show allows {0} per buyer", tickets_text(limit)));
+  if (replaced > 0 && buyer.live_orders > 0 && show_.details.limit_per_buyer != 0 &&
+      has > show_.details.limit_per_buyer)
+    return rejected_as(Rejection::buyer_limit,
+                       phrase("Complete or cancel your other exchange first"));
   if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
     return rejected_as(Rejection::too_many_reservations);
   if (hold.unpaid_places_max && buyer.unpaid + count > *hold.unpaid_places_max)
@@ -410,7 +418,10 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
                          phrase("{0} has only {1} left besides wheelchair and companion places, "
                                 "which you can choose on the map",
                                 name, tickets_text(pickable_in(quota))));
-    const auto found = best(quota, party.size(), !key.first);
+    const auto found =
+        hold.additions && !hold.additions->season_seats.empty()
+            ? best_among(hold.additions->season_seats, quota, party.size(), !key.first)
+            : best(quota, party.size(), !key.first);
     if (found.empty())
       return rejected_as(Rejection::no_seats_together,
                          phrase("{0} has no {1} free seats together", name, party.size()));
@@ -486,6 +497,21 @@ std::vector<std::uint32_t> Inventory::best(std::size_t quota, std::size_t count,
         found.push_back(static_cast<std::uint32_t>(owner.fresh));
   }
   INVARIANT(found.size() == count);  // a quota has at least as many places as its capacity
+  return found;
+}
+
+std::vector<std::uint32_t> Inventory::best_among(const std::string& allowed, std::size_t quota,
+                                                 std::size_t count, bool together) {
+  const auto has = [](const std::string& seats, std::uint64_t place) {
+    return place / 8 < seats.size() &&
+           (static_cast<unsigned char>(seats[place / 8]) >> place % 8 & 1U) != 0;
+  };
+  std::vector<SeatIndex> excluded;
+  for (std::uint64_t place = 0; place < seats_by_place_.size(); ++place)
+    if (is_seat(place) && !is_accessible_[place] && has(free_seats_, place) && !has(allowed, place))
+      picker_.take(excluded.emplace_back(seat_at(place)));
+  auto found = best(quota, count, together);
+  for (const SeatIndex seat : excluded) picker_.release(seat);
   return found;
 }
 

@@ -159,6 +159,8 @@ class Inventory {
                              std::vector<Pick>& picks);
   [[nodiscard]] Answered<Pick> chosen(const WantedItem& item) const;
   std::vector<std::uint32_t> best(std::size_t quota, std::size_t count, bool together);
+  std::vector<std::uint32_t> best_among(const std::string& allowed, std::size_t quota,
+                                        std::size_t count, bool together);
 
   ShowId id_;
   Show::State show_;

@@ -35,6 +35,16 @@ Answered<void> check_paying_later(const Inventory& inventory, const Allocator::H
                      phrase("Too many tickets of this show are reserved already. Please pay now"));
 }
 
+// They include the fee and the tax.
+void set_season_prices(OrderedShow& ordered, const std::vector<CategoryPrice>& prices) {
+  for (OrderedSeat& seat : ordered.seats) {
+    const auto own = std::ranges::find(prices, seat.category, &CategoryPrice::category);
+    if (own == prices.end()) continue;  // it was renamed just now, and so costs its single price
+    seat.price = own->price;
+    seat.parts.reset();
+  }
+}
+
 Money total_of(const OrderedShow& ordered) {
   Money total;
   for (const OrderedSeat& seat : ordered.seats) total.minor += seat.price.minor;
@@ -59,6 +69,12 @@ std::uint64_t Allocator::Hold::extras() const {
   return count;
 }
 
+std::uint64_t Allocator::Hold::replaced_in(const ShowId& show) const {
+  if (!basket_terms() || !basket_terms()->replaces) return 0;
+  const std::vector<TicketId>& old = basket_terms()->replaces->tickets;
+  return !old.empty() && show_of(old.front()) == show ? old.size() : 0;
+}
+
 TimeMs deadline_for(const Show::State& show, const Allocator::Hold& hold, TimeMs now) {
   const TimeMs usual = now + hold.hold_ms;
   if (!hold.pay_later()) return usual;
@@ -81,6 +97,11 @@ Answered<void> check_additions(const Inventory& inventory, const Allocator::Hold
     return rejected_as(
         Rejection::invalid_order,
         phrase("An order can have at most {0} tickets and extras", Order::lines_max));
+  const BasketTerms* terms = hold.basket_terms();
+  if (terms && terms->season && !hold.counter && inventory.show().details.waiting_room != 0)
+    return rejected_as(
+        Rejection::not_on_sale,
+        phrase("A season is not sold online while one of its dates has a waiting room"));
   if (hold.pay_later() && !hold.counter) return order_terms::check_paying_later(inventory, hold);
   return {};
 }
@@ -160,14 +181,20 @@ OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold
     seat.price = pricing.adds_tax_to_order() ? priced.net : priced.total;
     if (priced.parts != PriceParts{}) seat.parts = priced.parts;
   }
-  if (pricing.adds_tax_to_order())
+  const BasketTerms* terms = hold ? hold->basket_terms() : nullptr;
+  const bool is_season = terms && terms->season;
+  if (is_season) order_terms::set_season_prices(ordered, hold->additions->season_prices);
+  if (terms) ordered.basket_terms = *terms;
+  if (hold && ordered.limit_per_buyer != 0)
+    ordered.limit_per_buyer += hold->replaced_in(ordered.id);
+  if (pricing.adds_tax_to_order() && !is_season)
     ordered.add_tax_on_top(pricing.tax.value().rate);
   else if (pricing.tax)
     ordered.add_tax(pricing.tax->rate);
   if (grant) ordered.code = grant->code;
   if (hold && hold->counting) {
     ordered.counting = hold->counting;
-    ordered.counting->needs_proof &= order_terms::total_of(ordered) == Money{};
+    ordered.counting->needs_proof &= !terms && order_terms::total_of(ordered) == Money{};
   }
   if (hold && hold->pay_later()) ordered.pay_later = *hold->pay_later();
   if (const auto above = show.details.address_above;

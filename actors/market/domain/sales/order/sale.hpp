@@ -16,10 +16,11 @@ struct OrderSaleMessages : OrderModel {
   struct StartPayment {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
-    std::string token;                    // a card token or a payment method
-    PaymentTerms terms = {};              // set by OrderService::pay
-    AddedField<Books, 13> books = {};     // likewise
-    AddedField<bool, 14> has_proof = {};  // true or empty: see OrderCounting::needs_proof
+    std::string token;                             // a card token or a payment method
+    PaymentTerms terms = {};                       // set by OrderService::pay
+    AddedField<Books, 13> books = {};              // likewise
+    AddedField<bool, 14> has_proof = {};           // true or empty: see OrderCounting::needs_proof
+    AddedField<bool, 14> has_parts_prepared = {};  // true or empty; a basket needs it
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {
@@ -140,6 +141,8 @@ struct OrderSaleMessages : OrderModel {
     TimeMs deadline;
     std::optional<OrderedShow> show = {};
     std::optional<OrderedResale> resale = {};
+    AddedField<Basket, 14> basket = {};
+    AddedField<GiftCard, 14> gift_card = {};
     bool operator==(const Placed&) const = default;
   };
   struct PaymentStarted {

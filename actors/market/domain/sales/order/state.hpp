@@ -31,6 +31,7 @@ struct OrderModel {
   // The charge of an order that costs nothing. No gateway knows it.
   static constexpr std::string_view no_charge = "free";
   static constexpr std::string_view counter_charge = "box_office";  // likewise
+  static constexpr std::string_view basket_charge = "basket";       // likewise
   static constexpr std::uint64_t contact_changes_max = 20;
   static constexpr std::uint64_t answer_changes_max = 20;
   // How long a charge that the gateway could not find is still looked for.
@@ -97,6 +98,10 @@ struct OrderModel {
     [[nodiscard]] const CounterSale* counter() const {
       return books && books->counter ? &*books->counter : nullptr;
     }
+    // Null unless a basket pays instead. No gateway knows of this payment then.
+    [[nodiscard]] const BasketPayment* basket() const {
+      return books && books->basket ? &*books->basket : nullptr;
+    }
     [[nodiscard]] bool is_challenged() const;
     [[nodiscard]] bool has_open_intent() const;
     [[nodiscard]] const Refund* find_refund(const RefundId& refund) const;
@@ -139,7 +144,17 @@ struct OrderModel {
     AddedField<std::uint64_t, 14> answer_changes = {};
     AddedField<bool, 14> is_reminded = {};        // true or empty
     AddedField<bool, 14> needs_new_invoice = {};  // likewise
+    // With either of these, `ticket` has the order's own ID and its total, and does not exist.
+    AddedField<Basket, 14> basket = {};
+    AddedField<GiftCard, 14> gift_card = {};
     bool operator==(const State&) const = default;
+    [[nodiscard]] bool has_tickets() const { return !basket && !gift_card; }
+    [[nodiscard]] const BasketTerms* basket_terms() const {
+      return show && show->basket_terms ? &*show->basket_terms : nullptr;
+    }
+    [[nodiscard]] const SeasonNight* season() const {
+      return basket_terms() && basket_terms()->season ? &*basket_terms()->season : nullptr;
+    }
     // Null unless the seller took its money, at the box office or by bank transfer.
     [[nodiscard]] const CounterSale* counter() const {
       const Payment* paid = captured_payment();
@@ -150,15 +165,24 @@ struct OrderModel {
     }
     // Staff have placed it, as a sale or as a reservation.
     [[nodiscard]] bool is_from_box_office() const {
+      if (basket_terms()) return basket_terms()->by_staff;
+      if (gift_card) return gift_card->by_staff;
       return pay_later() ? pay_later()->by_staff : counter() != nullptr;
+    }
+    // Whether it counts in its buyer's limits on unpaid orders. A season counts as one night.
+    [[nodiscard]] bool uses_allowance() const {
+      return has_tickets() && !is_from_box_office() && (!season() || season()->position == 0);
     }
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
     }
     [[nodiscard]] const Payment* find_payment(const PaymentId& id) const;
     [[nodiscard]] std::vector<LineItem> items() const;  // all lines, the tickets first
-    [[nodiscard]] std::size_t lines() const { return show ? show->seats.size() : 1; }
-    [[nodiscard]] std::size_t places() const { return show ? show->tickets().size() : 1; }
+    [[nodiscard]] std::size_t lines() const { return show ? show->seats.size() : places(); }
+    [[nodiscard]] std::size_t places() const {
+      if (show) return show->tickets().size();
+      return has_tickets() ? 1 : 0;
+    }
     [[nodiscard]] bool is_extra(const TicketId& line) const {
       return show && usher::is_extra(line);
     }
@@ -180,13 +204,13 @@ struct OrderModel {
     [[nodiscard]] ShowId clearer() const { return show ? show->id : ShowId{ticket.id.bytes()}; }
     [[nodiscard]] bool awaits_clearing() const;
     [[nodiscard]] std::optional<TimeMs> release_at() const;  // while its proceeds are held
-    [[nodiscard]] bool is_free() const { return (show || resale) && total() == Money{}; }
+    [[nodiscard]] bool is_free() const { return (show || resale || basket) && total() == Money{}; }
     [[nodiscard]] bool awaits_proof() const {
       return status == Status::created && show && show->counting && show->counting->needs_proof;
     }
     // Whose allowance it uses besides its buyer's, while it is unpaid. It may be null.
     [[nodiscard]] const UserId* pool() const {
-      if (is_from_box_office()) return nullptr;
+      if (!uses_allowance()) return nullptr;
       if (guest) return &guest->network;
       const bool has_pool = show && show->counting && !show->counting->pool.text.empty();
       return has_pool ? &show->counting->pool : nullptr;

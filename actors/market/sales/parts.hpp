@@ -1,0 +1,20 @@
+// The messages between a basket and its parts. Each can be repeated, and a reminder does so.
+#pragma once
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// Tells all parts how the basket has ended. It does nothing for another order, or before the end.
+Task<> conclude_parts(Invocation call, OrderId id, Seen<Order> basket);
+Task<> tell_parts(Invocation call, OrderId basket);
+// Asks how the baskets that the order waits for have ended, and tells its sources what goes back.
+Task<> follow_baskets(Invocation call, OrderId id);
+
+// Rejected as payment_disputed if a dispute is open or lost for a charge behind this order, which
+// has reached it through a basket. The order checks its own charge itself.
+Task<> require_undisputed_sources(Invocation call, Seen<Order> order);
+
+}  // namespace usher
