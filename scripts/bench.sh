@@ -50,7 +50,7 @@ bench() {  # [SCENARIO] [its arguments]
         build_web
         targets=(--target usher)
         ;;
-      season) targets=(--target usher) ;;
+      season | subscribers) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
     esac
     build release "${targets[@]}"
