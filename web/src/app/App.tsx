@@ -86,13 +86,13 @@ const routes: Route[] = [
   ['/halls', 'organiser', later(halls, 'HallsPage'), { rank: 14, label: msg`Halls`, group: groups.settings, needs: 'edit' }],
   ['/halls/:id', 'organiser', later(halls, 'HallPage')],
   ['/website', 'organiser', later(() => import('./pages/organiser/WebsitePage'), 'WebsitePage'), { rank: 15, label: msg`Your website`, group: groups.settings, needs: 'edit' }],
+  ['/office/seasons', 'organiser', later(seasons, 'SeasonsPage'), { rank: 6, label: msg`Seasons`, group: groups.selling, needs: 'edit' }],
+  ['/office/seasons/:id', 'organiser', later(seasons, 'SeasonPage')],
+  ['/office/gift-cards', 'organiser', later(() => import('./pages/organiser/GiftCardsPage'), 'GiftCardsPage'), { rank: 9, label: msg`Gift cards`, group: groups.selling, needs: 'counter' }],
   ['/basket', 'buyer', later(() => import('./pages/BasketPage'), 'BasketPage')],
   ['/gift-cards', 'buyer', later(giftCards, 'GiftCardsPage')],
   ['/sellers/:id/gift-cards', 'buyer', later(giftCards, 'BuyGiftCardPage')],
   ['/sellers/:seller/seasons/:id', 'buyer', later(() => import('./pages/SeasonPage'), 'SeasonPage')],
-  ['/office/seasons', 'organiser', later(seasons, 'SeasonsPage'), { rank: 6, label: msg`Seasons`, group: groups.selling, needs: 'edit' }],
-  ['/office/seasons/:id', 'organiser', later(seasons, 'SeasonPage')],
-  ['/office/gift-cards', 'organiser', later(() => import('./pages/organiser/GiftCardsPage'), 'GiftCardsPage'), { rank: 9, label: msg`Gift cards`, group: groups.selling, needs: 'sales' }],
 ];
 
 export function App({ client }: { client: QueryClient }) {

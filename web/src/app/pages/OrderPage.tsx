@@ -43,5 +43,5 @@ function Content({ id }: { id: string }): ReactNode {
 }
 
 function NamedTickets({ order, onLoaded }: { order: Order; onLoaded: (passes: Pass[]) => void }): ReactNode {
-  return <OrderTickets orderId={order.id} version={order.version} answers={useSale(order)?.answers} onLoaded={onLoaded} />;
+  return <OrderTickets orderId={order.id} version={order.version} isSeason={order.seasonId !== undefined} answers={useSale(order)?.answers} onLoaded={onLoaded} />;
 }

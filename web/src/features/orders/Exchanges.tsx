@@ -15,11 +15,11 @@ import { exchangePath } from '@/lib/exchange';
 import { money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { navigate } from '@/lib/router';
-import type { Order, Pass, Sale, Schemas } from '@/lib/schema';
+import type { Order, Pass, Schemas } from '@/lib/schema';
 import { useShowOf } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
-import { isBefore, placeNames } from './summary';
+import { exchangesOf, hasNoTicketLeft, isBefore, placeNames } from './summary';
 import { useSale } from './useSale';
 
 type Show = Schemas['Show'];
@@ -28,12 +28,13 @@ const shows_per_page = 50;
 
 export function Exchanges({ order, passes }: { order: Order; passes: Pass[] }): ReactNode {
   const show = useShowOf(order.showId);
-  const done = useSale(order)?.contributions?.filter(({ pending }) => !pending) ?? [];
+  const done = exchangesOf(useSale(order));
   const ticketIds = passes
     .filter((pass) => pass.status === 'valid' && !pass.disputed && !pass.beingRefunded)
     .map(({ id }) => id);
   const mayExchange =
     show !== undefined &&
+    !hasNoTicketLeft(order) &&
     ticketIds.length > 0 &&
     isBefore(show, show.exchangeHoursBefore, serverNow());
   return (
@@ -58,10 +59,10 @@ function Exchanged({
   exchange,
 }: {
   order: Order;
-  exchange: NonNullable<Sale['contributions']>[number];
+  exchange: Schemas['Contribution'];
 }): ReactNode {
   const currency = useCurrency();
-  const { ticketIds, amount, fee } = exchange;
+  const { ticketIds, amount, returned, fee } = exchange;
   return (
     <Notice
       title={plural(
@@ -71,7 +72,7 @@ function Exchanged({
     >
       <p dir="auto">{placeNames(order, ticketIds).join(' · ')}</p>
       <p>
-        {t`${{ amount: money(amount, currency) }} went towards what you got instead.`}{' '}
+        {t`${{ amount: money(amount - returned, currency) }} went towards what you got instead.`}{' '}
         {fee > 0 && t`The seller keeps a fee of ${{ fee: money(fee, currency) }}.`}
       </p>
     </Notice>

@@ -7,7 +7,7 @@ import { formatCount, isolated, money } from '@/lib/format';
 import type { Order } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
-import { isShowTakenDown } from './summary';
+import { isShowTakenDown, wasExchanged } from './summary';
 import { useSale } from './useSale';
 import css from './OrderView.module.css';
 
@@ -37,7 +37,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
             <li key={id}>
               <span>
                 <bdi>{seat ? seatText({ section, row, seat }) : t`General admission`}</bdi>
-                <small className="soft">{[category, sale?.items.some(({ ticketId, exchanged }) => ticketId === id && exchanged) ? t`Exchanged` : (price === 0 || order.refundStatus !== 'succeeded') && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
+                <small className="soft">{[category, wasExchanged(sale, id) ? t`Exchanged` : (price === 0 || order.refundStatus !== 'succeeded') && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
               </span>
               {money(price, currency)}
             </li>

@@ -5,7 +5,7 @@ import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { hasNoTicketLeft, isFree, isShowTakenDown, lossOf, wasLost } from './summary';
+import { hasNoTicketLeft, isFree, isShowTakenDown, lossOf, wasExchanged, wasLost } from './summary';
 import { useSale } from './useSale';
 
 const endings = () => ({ by_seller: t`The seller ended the reservation`, by_operator: t`The operator ended the reservation` } as Record<string, string>);
@@ -29,14 +29,15 @@ function handoverOf(passes: Pass[]): { title: string; body: string } | null {
 export function Outcome({ order, expired, history, passes }: OutcomeProps): ReactNode {
   const isPaid = order.status === 'complete';
   const isLost = isPaid ? hasNoTicketLeft(order) : order.showCancelled;
-  const items = useSale(order, isPaid)?.items ?? [];
-  const isExchanged = items.length > 0 && items.every(({ exchanged }) => exchanged);
+  const sale = useSale(order, isPaid);
+  const isExchanged = order.tickets?.every(({ id }) => wasExchanged(sale, id));
   const change = isExchanged ? { title: t`Exchanged`, body: t`Your code is no longer valid.` } : isLost ? lossOf(order) : isPaid && handoverOf(passes);
   if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
   if (isPaid) {
     return (
       <Notice tone="good" outcome title={order.tickets ? plural({ count: order.tickets.length }, { one: 'The ticket is yours', other: 'The tickets are yours' }) : t`It is yours`} actions={!guestToken() && <ButtonLink to="/my-tickets">{t`My tickets`}</ButtonLink>}>
         {order.test ? t`This shop did not receive real money for it.` : t`Show the code below at the door.`}
+        {order.seasonId && <p>{t`Each date of your season ticket has its own page and codes.`}</p>}
       </Notice>
     );
   }

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Order, OrderHistoryEntry, Schemas } from '@/lib/schema';
+import type { Order, OrderHistoryEntry, Sale, Schemas } from '@/lib/schema';
 import { seatText } from '@/lib/seat';
 import type { Declined } from './DeclineNotice';
 
@@ -48,3 +48,9 @@ export const placeNames = ({ tickets = [] }: Order, ticketIds: string[]): string
     const ticket = tickets[position];
     return ticket?.seat ? seatText(ticket) : t`Ticket ${{ number: position + 1 }}: ${{ label: ticket?.category ?? '' }}`;
   });
+
+/** A season goes back through a basket too. Tickets whose whole value was refunded count as returned, not as exchanged. */
+export const exchangesOf = (sale: Sale | undefined): Schemas['Contribution'][] =>
+  sale?.contributions?.filter(({ pending, amount, returned }) => !pending && (returned === 0 || returned < amount)) ?? [];
+
+export const wasExchanged = (sale: Sale | undefined, ticketId: string): boolean => exchangesOf(sale).some(({ ticketIds }) => ticketIds.includes(ticketId));

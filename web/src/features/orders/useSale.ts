@@ -11,7 +11,8 @@ const basket_poll_ms = 2_000; // a basket can ask for a challenge or be declined
 async function readSale(id: string, bearer: string | undefined, signal: AbortSignal): Promise<Sale> {
   const { data: sale } = await send<Sale>('GET', `/api/orders/${id}/payment`, { signal, fresh: true, own: true, bearer });
   // A guest's link to one night of a season opens them all.
-  sale.season?.tokens?.forEach((token, night) => keepGuestToken(sale.season?.orderIds[night] ?? id, token));
+  const { orderIds = [], tokens = [] } = sale.season ?? {};
+  for (const [night, orderId] of orderIds.entries()) if (tokens[night]) keepGuestToken(orderId, tokens[night]);
   return sale;
 }
 

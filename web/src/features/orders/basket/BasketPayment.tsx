@@ -142,7 +142,8 @@ export function BasketPayment({
       )}
       {terms
         ? card.form
-        : quoted.error && (
+        : quoted.error &&
+          orders.length + giftCards.length > 1 && (
             <p className="soft">{t`Remove what was refused, and you can pay for the rest.`}</p>
           )}
       {children}

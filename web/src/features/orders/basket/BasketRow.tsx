@@ -116,6 +116,7 @@ function Summary({ order, name }: { order: Order; name: string }): ReactNode {
           .map(seatText)
           .join(' · ')}
       </p>
+      {order.showCancelled && <p className={office.lost}>{t`The show is cancelled`}</p>}
       <p className={status === 'cancelled' ? office.lost : office.small}>{states[status]}</p>
     </div>
   );

@@ -88,13 +88,16 @@ function Orders({ entries }: { entries: BasketEntry[] }): ReactNode {
   if (queries.some(({ isPending }) => isPending)) return frame(<TicketSkeletons count={1} />);
   const [first, ...others] = open;
   if (first) return <BasketPayment orders={[first, ...others]} frame={frame} />;
-  return frame(
-    isPaid && (
-      <Notice
-        tone="good"
-        outcome
-        title={t`The tickets are yours`}
-      >{t`Open an order to see its ticket codes.`}</Notice>
-    ),
+  return (
+    <>
+      {isPaid && (
+        <Notice
+          tone="good"
+          outcome
+          title={t`The tickets are yours`}
+        >{t`Open an order to see its ticket codes.`}</Notice>
+      )}
+      {frame(null)}
+    </>
   );
 }

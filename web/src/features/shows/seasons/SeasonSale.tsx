@@ -1,6 +1,6 @@
 // A season's public page: its nights, its prices, and the seats that are free on all nights.
 import { t } from '@lingui/core/macro';
-import { useQuery } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
 import { Notice } from '@/components/Notice';
 import office from '@/components/office.module.css';
@@ -76,21 +76,30 @@ export function SeasonSale({ sellerId, id }: { sellerId: string; id: string }): 
 }
 
 function Seats({ season, path }: { season: Season; path: string }): ReactNode {
-  const { data: night, failureReason, refetch } = useQuery(showQuery(season.planShowId));
+  const reads = useQueries({ queries: season.showIds.map(showQuery) });
+  const nights = reads.flatMap(({ data }) => data ?? []);
+  const night = nights.find(({ id }) => id === season.planShowId);
   const bits = useMemo(
     () => applyUpdate(new Uint8Array(), { free: season.freeSeats }),
     [season.freeSeats],
   );
   const offers = useMemo(() => night && offersOf(season.prices, night), [season.prices, night]);
-  if (!night || !offers)
-    return failureReason ? (
-      <LoadFailure error={failureReason} retry={() => void refetch()} />
+  if (!night || !offers || nights.length < reads.length) {
+    const failed = reads.find(({ failureReason }) => failureReason);
+    return failed ? (
+      <LoadFailure error={failed.failureReason} retry={() => void failed.refetch()} />
     ) : (
       <TicketSkeletons count={1} />
     );
-  // The night gives the plan and the questions. Its own extras and terms do not apply to a season.
+  }
+  const asked = new Map(
+    nights.flatMap(({ questions = [] }) => questions).map((each) => [each.id, each]),
+  );
+  // One night gives the plan, and all give their questions. Extras and a night's terms do not apply.
   const show = {
     ...night,
+    questions: asked.size > 0 ? [...asked.values()] : undefined,
+    needsAccount: nights.some(({ needsAccount }) => needsAccount),
     categories: offers,
     extras: [],
     bookingFee: 0,
