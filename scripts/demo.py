@@ -1,13 +1,15 @@
-"""Fills a new shop with shows. Reads the output of `usher serve` and passes it on."""
+"""Fills a new shop with shows and a season. Reads the output of `usher serve` and passes it on."""
 import datetime
 import json
 import os
 import random
+import secrets
 import signal
 import subprocess
 import sys
 import urllib.error
 import urllib.request
+from operator import itemgetter
 from typing import Any
 
 from demo_posters import logo, poster
@@ -16,6 +18,11 @@ SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@e
 PASSWORD = "demo-password"
 ANNOUNCEMENT = "Usher serves "
 LAST_STARTUP_LINE = "Try: "
+THEATRE = {"venue": "Riverside Theatre", "timeZone": "Europe/London",
+           "exchangeHoursBefore": 24, "returnHoursBefore": 48, "returnFee": 2,
+           "categories": [{"name": "Front", "price": 58}, {"name": "Stalls", "price": 42},
+                          {"name": "Student", "price": 20, "sharesWith": "Stalls"},
+                          {"name": "Balcony", "price": 28}]}
 
 
 class Caller:
@@ -75,14 +82,14 @@ def evening_in(days: int) -> str:
 def programme() -> list[tuple[dict[str, Any], str, str]]:
     """Each has its details, its seats and the motif of its poster."""
     return [
-        ({"title": "A Midsummer Night's Dream", "venue": "Riverside Theatre",
+        ({"title": "A Midsummer Night's Dream", **THEATRE,
           "description": "Four lovers lose their way in a wood, and **nobody wakes up as they "
                          "fell asleep**.\n\n- A comedy in five acts, with one interval\n"
                          "- For everyone from ten years up",
-          "dates": [evening_in(days) for days in range(14, 20)], "timeZone": "Europe/London",
-          "categories": [{"name": "Front", "price": 58}, {"name": "Stalls", "price": 42},
-                         {"name": "Student", "price": 20, "sharesWith": "Stalls"},
-                         {"name": "Balcony", "price": 28}]}, theatre(), "forest"),
+          "dates": [evening_in(days) for days in range(14, 20)]}, theatre(), "forest"),
+        ({"title": "The Tempest", **THEATRE, "startsAt": evening_in(70)}, theatre(), "waves"),
+        ({"title": "The Cherry Orchard", **THEATRE, "startsAt": evening_in(98)},
+         theatre(), "blossom"),
         ({"title": "Night at the Planetarium", "venue": "City Observatory",
           "startsAt": evening_in(21), "timeZone": "America/New_York",
           "categories": [{"name": "Adult", "price": 18, "capacity": 120},
@@ -108,6 +115,18 @@ def sell_some_seats(audience: User, show: str) -> None:
             audience.call("POST", f"/tickets/{tickets[0]}/resale", {"price": 20 + 2 * number})
 
 
+def offer_season(seller: User) -> None:
+    """It has the first date of each play in the theatre."""
+    shows = sorted(seller.call("GET", "/shows/mine"), key=itemgetter("startsAt"))
+    first_dates = {show["title"]: show["id"] for show in reversed(shows)
+                   if show["venue"] == THEATRE["venue"] and show["status"] == "on_sale"}
+    prices = {"Front": 140, "Stalls": 100, "Student": 48, "Balcony": 68}
+    seller.call("PUT", f"/seasons/{secrets.token_hex(12)}", {
+        "name": "Three Classics", "showIds": list(first_dates.values()),
+        "description": "Your own seat for three plays at the Riverside Theatre.",
+        "prices": [{"category": name, "price": price} for name, price in prices.items()]})
+
+
 def give_identity(operator: Caller) -> None:
     if "colour" in operator.call("GET", "/shop"):
         return  # what the operator has set stays
@@ -127,7 +146,7 @@ def fill(address: str) -> None:
     User(address, BUYER)
     selling = {show["title"] for show in seller.call("GET", "/shows/mine")
                if show["status"] == "on_sale"}
-    is_sandbox = seller.call("GET", "/config")["gateway"] == "sandbox"
+    config = seller.call("GET", "/config")
     for details, seats, motif in programme():
         if details["title"] in selling:
             continue
@@ -138,8 +157,11 @@ def fill(address: str) -> None:
             seller.call("PUT", f"{path}/seats", seats)
         seller.call("PUT", f"{path}/picture", poster(motif, details["title"]))
         seller.call("POST", f"{path}/publish")
-        if seats and is_sandbox and not details.get("waitingRoom"):
+        if "dates" in details and config["gateway"] == "sandbox":
             sell_some_seats(User(address, AUDIENCE), show)
+    if not config.get("connect") and not seller.call("GET", "/seasons"):
+        offer_season(seller)
+        seller.call("PUT", "/seller/gift-cards", {"onSale": True})
 
 
 def open_demo(address: str) -> str:

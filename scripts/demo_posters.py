@@ -50,8 +50,24 @@ def beams() -> str:
         'opacity="0.45"/>' for i, colour in enumerate(["#ff3d8b", "#3dc9ff", "#ffb03d"] * 2))
 
 
+def waves() -> str:
+    return '<path d="M930 0L760 270h120L740 520L1040 200H910L1060 0z" fill="#ffe39a"/>' + "".join(
+        f'<path d="M{-70 * i} {430 + 105 * i}q100 -130 200 0{"t200 0" * 7}V{HEIGHT}H0z" '
+        f'fill="{colour}"/>' for i, colour in enumerate(["#5fa8c9", "#2f7396", "#154561"]))
+
+
+def blossom() -> str:
+    dice = random.Random(3)
+    branch = ('<path d="M1250 90Q800 160 260 470M900 190Q860 380 960 540M640 290Q480 200 330 130" '
+              'fill="none" stroke="#24120f" stroke-width="22" stroke-linecap="round"/>')
+    return branch + "".join(
+        circle(dice.uniform(240, WIDTH), dice.uniform(40, 560), dice.uniform(12, 36),
+               f'fill="{dice.choice(["#fff3f3", "#ffc2d1", "#ff9db5"])}"') for _ in range(120))
+
+
 MOTIFS = {"forest": ("#1b2a55", forest), "planets": ("#10143a", planets),
-          "keys": ("#b93a24", keys), "beams": ("#1a0b2e", beams)}
+          "keys": ("#b93a24", keys), "beams": ("#1a0b2e", beams),
+          "waves": ("#232b3a", waves), "blossom": ("#6d2442", blossom)}
 
 
 def poster(motif: str, title: str) -> bytes:

@@ -217,7 +217,10 @@ class Selling(ShopTest):
                 self.assertIn("The demo is ready", output)
                 shows = self.node.get("/api/shows").json
                 self.assertEqual([(show["status"], "picture" in show) for show in shows],
-                                 [("on_sale", True)] * 9)
+                                 [("on_sale", True)] * 11)
+                offers = self.node.get(f"/api/sellers/{shows[0]['userId']}/offers").json
+                self.assertEqual([len(season["showIds"]) for season in offers["seasons"]], [3])
+                self.assertTrue(offers["giftCards"])
                 self.id = shows[0]["id"]
                 self.buyer = self.sign_up(self.node, f"guest{self.node.process.pid}")
                 self.assertEqual(self.order(Stalls=4)["total"], 168)

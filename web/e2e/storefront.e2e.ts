@@ -20,7 +20,7 @@ test('the home page leads with one poster for each production, and one search fi
   const guest = await house.visitor();
   const { page } = guest;
   await guest.goto('/');
-  await expect.poll(() => widthsOf(page.locator('main img'))).toEqual([640, 640, 640, 640]);
+  await expect.poll(() => widthsOf(page.locator('main img'))).toEqual(Array(6).fill(640));
   await inspect(page, 'home');
   await page.getByRole('searchbox').fill('planetarium');
   await expect.poll(() => page.getByRole('main').getByRole('link').allTextContents()).toEqual(['Night at the Planetarium', 'Planetarium parking']);
