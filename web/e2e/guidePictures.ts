@@ -161,3 +161,31 @@ test('an on-sale, the door and the end of the month', async () => {
   await sees(page, 'Not checked in');
   await keep('door-look-up', region(page, 'Look up'));
 });
+
+test('a season and an exchange', async () => {
+  const { owner, api } = await openTheatre();
+  const { page } = owner;
+  const publish = async (title: string, dates: string[], price: number): Promise<string> => {
+    const categories = [{ name: 'Stalls', price, capacity: 200 }, { name: 'Circle', price: 20, capacity: 80 }];
+    const production = await api.send<{ id: string; dates: { id: string }[] }>('POST', '/api/productions', { title, venue: 'Main Stage', timeZone: 'Europe/Berlin', dates: dates.map((day) => `2047-${day}T19:30`), categories, exchangeHoursBefore: 24, exchangeFee: 2 });
+    await api.send('POST', `/api/productions/${production.id}/publish`);
+    return production.dates[0]?.id ?? '';
+  };
+  const hamlet = await publish('Hamlet', ['09-05', '09-06'], 30);
+  await publish('The Seagull', ['10-10', '10-11'], 30);
+  const tempest = await publish('The Tempest', ['11-14', '11-15'], 36);
+  await owner.goto('/office/seasons/new');
+  await sees(page, 'The Tempest');
+  for (const day of await page.getByRole('checkbox', { name: /^Thu/ }).all()) await day.check();
+  await fill(page, { 'Price of Stalls': '78', 'Price of Circle': '48' });
+  await sees(page, 'Single tickets for these dates: €96.00');
+  await keep('season-form', heading(page, 'Dates'), heading(page, 'Prices').locator('..'));
+
+  const items = [{ category: 'Stalls', quantity: 1 }];
+  const old = await api.send<Sale>('POST', '/api/box-office/sales', { showId: hamlet, items, payment: 'cash' });
+  const exchange = { orderId: old.orderId, ticketIds: old.items.map(({ ticketId }) => ticketId) };
+  const { orderId } = await api.send<Sale>('POST', '/api/box-office/sales', { showId: tempest, items, payment: 'basket', exchange });
+  await owner.goto(`/office/orders/${orderId}`);
+  await sees(page, 'Take €8.00');
+  await keep('exchange', heading(page, 'Tickets'), region(page, 'Finish the exchange'));
+});
