@@ -21,7 +21,19 @@ export async function officePlaces(venue: Client): Promise<Place[]> {
   const { orderId } = await venue.send<{ orderId: string }>('POST', '/api/box-office/sales', { ...sale, showId: show, code: 'FRIENDS', name: 'Viola Messaline', email: 'viola@example.com' });
   await venue.send('POST', '/api/box-office/sales', { ...sale, showId: cancelled });
   await venue.send('POST', `/api/shows/${cancelled}/cancel`);
+  const season = 'a'.repeat(24);
+  const nights = { name: 'Autumn', showIds: [show, await publish(venue, 'Hamlet', '2047-11-07T19:30')], prices: [{ category: 'Stalls', price: 50 }] };
+  const { sellerId } = await venue.send<{ sellerId: string }>('PUT', `/api/seasons/${season}`, nights);
+  await venue.send('PUT', '/api/seller/gift-cards', { onSale: true });
+  await venue.send('POST', `/api/sellers/${sellerId}/gift-cards`, { amount: 25, name: 'Toby Belch', payment: 'cash' });
+  const unpaid = await venue.send<{ orderId: string }>('POST', '/api/box-office/sales', { ...sale, showId: show, payment: 'basket' });
+  const basket = await venue.send<{ orderId: string }>('POST', '/api/baskets', { orders: [{ id: unpaid.orderId }], payment: 'cash' });
   return [
+    { name: 'seasons', who: 'cashier', path: '/office/seasons', shows: 'Autumn' },
+    { name: 'season-form', who: 'cashier', path: `/office/seasons/${season}`, shows: 'Single tickets for these dates' },
+    { name: 'season-counter', who: 'cashier', path: `/box-office?sell=season&season=${season}`, shows: 'Choose from a list of seats' },
+    { name: 'office-gift-cards', who: 'cashier', path: '/office/gift-cards', shows: 'Toby Belch' },
+    { name: 'staff-basket', who: 'cashier', path: `/office/orders/${basket.orderId}`, shows: 'Twelfth Night' },
     {
       name: 'box-office', who: 'cashier', path: `/box-office?show=${show}`, shows: 'is still owed to the buyer',
       then: async (page) => {

@@ -1,6 +1,6 @@
 // Takes the code, the kind of payment and the buyer's contact, and sells the chosen tickets.
 import { plural, t } from '@lingui/core/macro';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Check } from '@/components/Check';
@@ -17,9 +17,10 @@ import { keys } from '@/lib/keys';
 import { paymentNames, type Schemas } from '@/lib/office';
 import { refusal } from '@/lib/refusals';
 import type { Sale } from '@/lib/schema';
+import { offersQuery } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { CodeForm } from './CodeForm';
-import { contact_fields, ContactFields, no_contact } from './ContactFields';
+import { type Contact, contact_fields, ContactFields, no_contact } from './ContactFields';
 import { atCodeField, requireApplied, type TypedCode } from './useCode';
 
 export interface Selection {
@@ -36,22 +37,23 @@ interface Props {
   show: Schemas['Show'];
   selection: Selection;
   code: TypedCode;
-  hasBasket: boolean;
+  /** The first order in the customer's basket. Further ones start with its contact. */
+  inBasket: Sale | undefined;
   onSold: (sale: Sale) => void;
   onAdded: (orderId: string) => void; // to the basket
 }
 
-export function Checkout({ show: { id: showId, questions, taxRate }, selection: { items, tickets, extras, count, total }, code, hasBasket, onSold, onAdded }: Props): ReactNode {
+export function Checkout({ show: { id: showId, userId: sellerId, questions, taxRate }, selection: { items, tickets, extras, count, total }, code, inBasket, onSold, onAdded }: Props): ReactNode {
   const client = useQueryClient();
   const details = useRef<HTMLDetailsElement>(null);
   const [payment, setPayment] = useState<Payment>('cash');
   const [terms, setTerms] = useState({ payBy: '', invoice: false });
   const [given, setGiven] = useState<Given>({});
   const isLater = payment === 'later';
-  const [contact, setContact] = useState(no_contact);
+  const [contact = { ...no_contact, ...inBasket?.contact }, setContact] = useState<Contact>();
   // A complimentary ticket needs no discount, and must not take one of a code's uses.
   const isGift = payment === 'complimentary';
-  const mayAdd = !isGift && !isLater;
+  const mayAdd = useQuery(offersQuery(sellerId)).data?.baskets === true && !isGift && !isLater;
   const typed = isGift ? '' : code.text.trim();
   const sell = useMutation<Sale, unknown, Payment>({
     mutationFn: async (kind) => {
@@ -83,7 +85,7 @@ export function Checkout({ show: { id: showId, questions, taxRate }, selection: 
       <Form label={t`Sale`} error={sell.error} onSubmit={() => undefined}>
         {isLater && <Field type="date" label={t`Pay by`} hint={t`Empty: in two weeks, or at the start of the show if that is sooner.`} value={terms.payBy} errors={fieldErrors(sell.error, 'payBy')} onChange={({ target }) => setTerms({ ...terms, payBy: target.value })} />}
         {isLater && typeof taxRate === 'number' && <Check checked={terms.invoice} onChange={({ target }) => setTerms({ ...terms, invoice: target.checked })}>{t`Issue the invoice now`}</Check>}
-        <details ref={details} className={css.details} open={isLater}>
+        <details ref={details} className={css.details} open={isLater || Object.values(inBasket?.contact ?? {}).some(Boolean)}>
           <summary>{isLater ? t`Buyer’s name and address` : t`Buyer’s name and address (optional)`}</summary>
           <ContactFields contact={contact} error={sell.error} onChange={setContact} />
         </details>
@@ -99,11 +101,11 @@ export function Checkout({ show: { id: showId, questions, taxRate }, selection: 
           <span>{t`Total for ${plural(count, { one: '# ticket', other: '# tickets' })}`}</span> <strong>{price}</strong>
         </p>
         <ErrorNotice error={sell.error} fields={['code', 'payBy', ...contact_fields]} />
-        <Button look={mayAdd && hasBasket ? 'plain' : 'primary'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(payment, { onSuccess: onSold })}>
+        <Button look={mayAdd && inBasket ? 'plain' : 'primary'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate(payment, { onSuccess: onSold })}>
           {count > 0 ? label : t`Choose tickets`}
         </Button>
         {mayAdd && (
-          <Button look={hasBasket ? 'primary' : 'plain'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate('basket')}>
+          <Button look={inBasket ? 'primary' : 'plain'} disabled={count === 0} busy={sell.isPending} onClick={() => sell.mutate('basket')}>
             {t`Add to the basket`}
           </Button>
         )}

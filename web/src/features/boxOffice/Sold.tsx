@@ -16,7 +16,9 @@ export function PrintTickets({ sale }: { sale: Sale }): ReactNode {
 }
 
 export function Sold({ sale, onNext }: { sale: Sale; onNext?: () => void }): ReactNode {
-  const amount = money(sale.total, useCurrency());
+  const currency = useCurrency();
+  const amount = money(sale.total, currency);
+  const excess = sale.basket?.excess ?? 0;
   const toCollect = sale.total === 0 ? t`The tickets are issued. There is nothing to collect.` : sale.boxOffice === 'cash' ? t`Sold. Collect ${amount} in cash.` : t`Sold. Collect ${amount} at the card terminal.`;
   const actions = (
     <>
@@ -28,5 +30,5 @@ export function Sold({ sale, onNext }: { sale: Sale; onNext?: () => void }): Rea
     const told = sale.contact?.email ? t`The buyer gets a mail that says how to pay.` : t`Tell the buyer the order number.`;
     return <Notice tone="good" outcome title={sale.orderStatus === 'cancelled' ? t`The reservation has ended.` : t`Reserved as order ${{ id: sale.orderNumber }}.`} actions={actions}>{sale.orderStatus !== 'cancelled' && told}</Notice>;
   }
-  return <Notice tone="good" outcome title={(sale.payLater ?? sale.boxOffice === 'transfer') && sale.total > 0 ? t`The payment is recorded.` : sale.refunds.length > 0 ? t`The refund is recorded.` : toCollect} actions={actions} />;
+  return <Notice tone="good" outcome title={(sale.payLater ?? sale.boxOffice === 'transfer') && sale.total > 0 ? t`The payment is recorded.` : sale.refunds.length > 0 ? t`The refund is recorded.` : toCollect} actions={actions}>{excess > 0 && t`${{ amount: money(excess, currency) }} goes back to the buyer the way it came.`}</Notice>;
 }

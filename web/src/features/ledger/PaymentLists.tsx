@@ -39,6 +39,7 @@ export function Debts({ token }: { token: string }): ReactNode {
       debt.owed > 0 && debt.disputeOpen && 'The buyer’s bank is deciding a dispute. Do not pay in another way until it has.',
       debt.owed > 0 && debt.chargedBack && 'The card takes no refund after a chargeback.',
       debt.owed > 0 && debt.failure && `The last refund failed: ${readable(debt.failure)}.`,
+      Boolean(debt.unexplainedRefunds) && `A restore has lost refunds of ${money(debt.unexplainedRefunds ?? 0, currency)}. Repeat them on the orders that this one paid for. Nothing is paid twice.`,
       debt.payeeDebt > 0 && `The payee owes ${money(debt.payeeDebt, currency)}.`,
       debt.advanced > 0 && `The shop has advanced ${money(debt.advanced, currency)} of it.`,
     ],

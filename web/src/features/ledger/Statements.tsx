@@ -20,6 +20,8 @@ const columnNames = () => ({
   disputes: t`Chargebacks`,
   owed: t`Owed to buyers`,
   covered: t`Resale cover`,
+  fromBoxOffice: t`Moved from the box office`,
+  giftCards: t`Change in gift cards`,
   net: t`Net`,
   paid: t`Paid out`,
 });
@@ -36,13 +38,11 @@ interface Column {
 
 const always_shown = ['sales', 'fees', 'refunds', 'net'];
 const columns = (): Column[] => [
-  ...(['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'net', 'paid'] as const).map(
-    (field): Column => ({ name: columnNames()[field], of: (month) => month[field], isAlwaysShown: always_shown.includes(field) }),
+  ...(['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'fromBoxOffice', 'giftCards', 'net', 'paid'] as const).map(
+    (field): Column => ({ name: columnNames()[field], of: (month) => month[field] ?? 0, isAlwaysShown: always_shown.includes(field) }),
   ),
   ...(['held', 'due', 'debt'] as const).map((field): Column => ({ name: closingNames()[field], of: ({ closing }) => closing[field] })),
   { name: t`Taken at the box office`, of: ({ boxOffice = 0 }) => boxOffice },
-  { name: t`Moved from the box office`, of: ({ fromBoxOffice = 0 }) => fromBoxOffice },
-  { name: t`Change in gift cards`, of: ({ giftCards = 0 }) => giftCards },
 ];
 
 // More amounts than these do not fit across the page.
@@ -81,6 +81,7 @@ function Tables({ path, bearer, zone = 'UTC' }: { path: string; bearer?: string;
     <>
       <p className={css.small}>{modes.length > 0 ? t`An amount counts in the month (${zone}) in which it was posted, so a later refund does not change an earlier statement.` : t`There are no statements yet.`}</p>
       {modes.some((mode) => data[mode].some(({ boxOffice }) => boxOffice)) && <p className={css.small}>{t`The box office’s money went to the seller directly, so it is not part of the net amount.`}</p>}
+      {modes.some((mode) => data[mode].some(({ giftCards, fromBoxOffice }) => giftCards || fromBoxOffice)) && <p className={css.small}>{t`The net amount adds what moved from the box office to gift cards or online sales, and deducts the change in unspent gift cards.`}</p>}
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>
           {modes.includes('test') && <h3>{modeNames()[mode]}</h3>}

@@ -11,13 +11,15 @@ const amountNames = () => ({
   disputes: t`Chargebacks`,
   owed: t`Owed to buyers`,
   covered: t`Resale cover`,
+  moved: t`Gift cards and exchanges`,
   net: t`Net`,
 });
 
-const names = ['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'net'] as const;
+const names = ['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'moved', 'net'] as const;
 const always_shown = ['sales', 'fees', 'refunds', 'net'];
 
-export function Amounts({ amounts, large }: { amounts: Record<(typeof names)[number], number>; large?: boolean }): ReactNode {
+export function Amounts({ amounts: given, large }: { amounts: Record<Exclude<(typeof names)[number], 'moved'>, number> & { moved?: number }; large?: boolean }): ReactNode {
+  const amounts = { moved: 0, ...given };
   const shown = names.filter((name) => amounts[name] !== 0 || always_shown.includes(name));
   return <Figures endsInSum large={large} figures={shown.map((name) => [amountNames()[name], amounts[name]])} />;
 }

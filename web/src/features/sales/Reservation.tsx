@@ -75,7 +75,7 @@ export function Reservation({ sale, terms, mayRecord }: Props & { mayRecord: boo
               label: isOpen ? t`Record a payment…` : t`Record more money…`,
               form: (close) => <ReceiptForm sale={sale} terms={terms} onDone={close} />,
             },
-            isOpen && !sale.season && { label: t`Change the deadline…`, form: move },
+            isOpen && { label: t`Change the deadline…`, form: move },
             isOpen &&
               received !== '' && {
                 label: t`Pay back what has arrived…`,

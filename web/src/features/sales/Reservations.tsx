@@ -22,11 +22,7 @@ export function Reservations(): ReactNode {
     `/api/box-office/reservations?limit=${rows_per_page}`,
     poll_ms,
   );
-  // The nights of a renewal are paid together, so they share a row.
-  const sales = rowsIn(list).filter(
-    ({ season }, i, all) =>
-      !season || all.findIndex((each) => season.orderIds.includes(each.orderId)) === i,
-  );
+  const sales = rowsIn(list);
   return (
     <Section title={t`Reservations`}>
       {!list.data && <Loading query={list} />}

@@ -7,6 +7,7 @@ import { announce } from '@/lib/announce';
 import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { refundBasket, refundSale } from './api';
 import { isDisputed } from './refundable';
@@ -21,6 +22,7 @@ interface Props {
 
 export function BasketRefund({ sale, operatorToken }: Props): ReactNode {
   const command = useSaleCommand();
+  if (!useSeller().may('manage') && operatorToken === undefined) return null;
   if (
     !sale.basket?.parts.some(({ kind, amount, returned }) => kind === 'order' && returned < amount)
   )

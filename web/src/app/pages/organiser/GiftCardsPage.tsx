@@ -12,7 +12,7 @@ import { Permitted } from './Permitted';
 export function GiftCardsPage(): ReactNode {
   const { connect } = useConfig();
   return (
-    <Permitted to="sales">
+    <Permitted to="counter">
       <Page title={t`Gift cards`}>
         <PageHead
           title={t`Gift cards`}

@@ -10,7 +10,7 @@ import { ErrorNotice } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
-import type { Schemas } from '@/lib/schema';
+import type { Sale, Schemas } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { type SeasonDetails, seasons_key } from './api';
 
@@ -19,13 +19,23 @@ interface Props {
   items: NonNullable<Schemas['BoxOfficeSale']['items']>;
   count: number;
   total: number;
+  /** The first order in the customer's basket, whose contact this one starts with. */
+  inBasket: Sale | undefined;
   onAdded: (orderId: string) => void;
 }
 
-export function SeasonCheckout({ season, items, count, total, onAdded }: Props): ReactNode {
+export function SeasonCheckout({
+  season,
+  items,
+  count,
+  total,
+  inBasket,
+  onAdded,
+}: Props): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
-  const [contact, setContact] = useState({ name: '', email: '' });
+  const { name = '', email = '' } = inBasket?.contact ?? {};
+  const [contact = { name, email }, setContact] = useState<{ name: string; email: string }>();
   const order = useMutation({
     mutationFn: () =>
       once<Schemas['SeasonOrder']>(

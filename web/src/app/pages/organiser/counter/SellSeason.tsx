@@ -13,16 +13,12 @@ import { applyUpdate, isSet } from '@/features/shows/availability';
 import { type Seat, type SeatState, unpack } from '@/features/shows/map/hall';
 import { navigate, useLocation } from '@/lib/router';
 import { Counter } from '../seats/Counter';
+import type { BasketProps } from './SellTickets';
 
 const poll_ms = 5_000;
 
-interface Props {
-  /** Takes the counter's place once its tickets are in the basket. */
-  added: ReactNode;
-  onAdded: (orderId: string) => void;
-}
-
-export function SellSeason({ added, onAdded }: Props): ReactNode {
+/** `added` takes the counter's place once its tickets are in the basket. */
+export function SellSeason({ added, ...basket }: BasketProps & { added: ReactNode }): ReactNode {
   const { path, search } = useLocation();
   const { data: seasons = [], failureReason } = useSeasons();
   const id = seasons.find((each) => each.id === search.get('season'))?.id ?? '';
@@ -38,12 +34,12 @@ export function SellSeason({ added, onAdded }: Props): ReactNode {
         />
         <ErrorNotice error={failureReason} />
       </div>
-      {id && (added || <ChosenSeason key={id} id={id} onAdded={onAdded} />)}
+      {id && (added || <ChosenSeason key={id} id={id} {...basket} />)}
     </>
   );
 }
 
-function ChosenSeason({ id, onAdded }: { id: string } & Pick<Props, 'onAdded'>): ReactNode {
+function ChosenSeason({ id, ...basket }: { id: string } & BasketProps): ReactNode {
   const query = useSeason(id, poll_ms);
   const season = query.data;
   const night = useQuery({ ...showQuery(season?.planShowId ?? ''), enabled: season !== undefined });
@@ -53,7 +49,7 @@ function ChosenSeason({ id, onAdded }: { id: string } & Pick<Props, 'onAdded'>):
       <Notice tone="wait">{t`A date of this season is cancelled. Remove it from the season to sell the others.`}</Notice>
     );
   return night.data ? (
-    <SeasonCounter season={season} night={night.data} onAdded={onAdded} />
+    <SeasonCounter season={season} night={night.data} {...basket} />
   ) : (
     <Loading query={night} />
   );
@@ -72,8 +68,8 @@ function asShow({ id, prices }: SeasonDetails, night: Show): Show {
 function SeasonCounter({
   season,
   night,
-  onAdded,
-}: { season: SeasonDetails; night: Show } & Pick<Props, 'onAdded'>): ReactNode {
+  ...basket
+}: { season: SeasonDetails; night: Show } & BasketProps): ReactNode {
   const show = useMemo(() => asShow(season, night), [season, night]);
   const plan = useQuery(planQuery(night));
   const hall = useMemo(
@@ -104,9 +100,7 @@ function SeasonCounter({
       <Counter
         show={show}
         seats={{ hall, plan, stateOf, live: undefined }}
-        checkout={(selection) => (
-          <SeasonCheckout season={season} {...selection} onAdded={onAdded} />
-        )}
+        checkout={(selection) => <SeasonCheckout season={season} {...selection} {...basket} />}
       />
     </>
   );

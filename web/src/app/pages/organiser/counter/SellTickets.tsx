@@ -24,14 +24,14 @@ export const isOpen = (show: ListedShow): boolean =>
   show.status !== 'cancelled' &&
   serverNow() < Date.parse(show.endsAtUtc ?? show.startsAtUtc) + late_sales_ms_max;
 
-interface Props {
-  hasBasket: boolean;
-  /** Takes the counter's place once its tickets are in the basket. */
-  added: ReactNode;
+export interface BasketProps {
+  /** The first order in the basket. */
+  inBasket: Sale | undefined;
   onAdded: (orderId: string) => void;
 }
 
-export function SellTickets({ added, ...basket }: Props): ReactNode {
+/** `added` takes the counter's place once its tickets are in the basket. */
+export function SellTickets({ added, ...basket }: BasketProps & { added: ReactNode }): ReactNode {
   return (
     <ChosenShow offers={isOpen} poll_ms={show_poll_ms}>
       {(show) => added || <Customer show={show} {...basket} />}
@@ -39,7 +39,7 @@ export function SellTickets({ added, ...basket }: Props): ReactNode {
   );
 }
 
-function Customer({ show, ...basket }: Omit<Props, 'added'> & { show: Show }): ReactNode {
+function Customer({ show, ...basket }: BasketProps & { show: Show }): ReactNode {
   const [sold, setSold] = useState<Sale>();
   if (sold) return <LastSale sold={sold} onNext={() => setSold(undefined)} />;
   if (!isOpen(show))

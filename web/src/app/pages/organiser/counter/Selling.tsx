@@ -10,6 +10,8 @@ import { useCounterBasket } from '@/features/baskets/seller/useCounterBasket';
 import { Sold } from '@/features/boxOffice/Sold';
 import { useGiftCardSettings } from '@/features/giftCards/seller/api';
 import { useSeasons } from '@/features/seasons/seller/api';
+import { keys } from '@/lib/keys';
+import { useOwn } from '@/lib/office';
 import { useLocation } from '@/lib/router';
 import type { Sale } from '@/lib/schema';
 import { useSellersDesk } from '../orders/desk';
@@ -30,6 +32,8 @@ export function Selling(): ReactNode {
   if (addedAt !== undefined && addedAt !== place) setAddedAt(undefined);
   const hasSeasons = Boolean(useSeasons().data?.length);
   const hasGiftCards = useGiftCardSettings().data?.onSale;
+  const [firstId] = basket.orderIds;
+  const { data: inBasket } = useOwn<Sale>(keys.orders, firstId && `/api/orders/${firstId}/payment`);
   if (paid) {
     return (
       <Section title={t`Basket`}>
@@ -61,13 +65,13 @@ export function Selling(): ReactNode {
       key: 'tickets',
       title: t`Sell tickets`,
       isOffered: true,
-      form: <SellTickets hasBasket={hasBasket} added={added} onAdded={onAdded} />,
+      form: <SellTickets inBasket={inBasket} added={added} onAdded={onAdded} />,
     },
     {
       key: 'season',
       title: t`Sell a season`,
       isOffered: hasSeasons,
-      form: <SellSeason added={added} onAdded={onAdded} />,
+      form: <SellSeason inBasket={inBasket} added={added} onAdded={onAdded} />,
     },
     {
       key: 'gift-card',

@@ -58,8 +58,11 @@ export function OrderRows({
         },
         {
           header: t`Show`,
-          cell: ({ show, title }) =>
-            twoLines(show?.title ?? title, show && wallClock(show.startsAt)),
+          cell: ({ show, title, tickets }) =>
+            twoLines(
+              show?.title ?? title,
+              tickets?.length === 0 ? t`Basket or gift card` : show && wallClock(show.startsAt),
+            ),
           isUnlabelled: true,
         },
         {

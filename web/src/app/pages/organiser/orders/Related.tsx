@@ -11,6 +11,7 @@ import { Link } from '@/lib/router';
 import type { Sale, Schemas } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import type { Desk } from './desk';
+import css from './orders.module.css';
 
 // A basket can have 30 parts, and a card 200 uses. A command on the page reads them again anyway.
 const poll_ms = 120_000;
@@ -29,7 +30,9 @@ function SaleLink({ desk, orderId }: { desk: Desk; orderId: string }): ReactNode
     : sale && formatDateTime(new Date(sale.createdAt));
   return (
     <>
-      <Link to={desk.page(orderId)}>{sale ? nameOf(sale) : t`Order`}</Link>
+      <Link className={css.unbroken} to={desk.page(orderId)}>
+        {sale ? nameOf(sale) : t`Order`}
+      </Link>
       <small>{about}</small>
     </>
   );

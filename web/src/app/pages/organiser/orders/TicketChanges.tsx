@@ -1,5 +1,6 @@
 // What the box office can do with an order's tickets besides a refund: move, exchange or return them.
 import { t } from '@lingui/core/macro';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { Disclosure } from '@/components/Disclosure';
@@ -9,8 +10,10 @@ import { isValid } from '@/features/sales/refundable';
 import { ReturnForGiftCard, ReturnSeason } from '@/features/sales/Returns';
 import { money } from '@/lib/format';
 import type { Sale, Schemas } from '@/lib/schema';
+import { offersQuery } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { MoveSeats } from '../seats/MoveSeats';
+import css from './orders.module.css';
 
 interface Props {
   sale: Sale;
@@ -23,7 +26,8 @@ export function TicketChanges({ sale, showId, isResale, onExchange }: Props): Re
   const offersGiftCard = useGiftCardSettings().data?.onSale === true;
   const [returned, setReturned] = useState<Schemas['Return']>();
   const hasTickets = sale.items.some(isValid);
-  const mayGiveBack = hasTickets && !isResale && !sale.showCancelled;
+  const hasBaskets = useQuery(offersQuery(sale.sellerId)).data?.baskets === true;
+  const mayGiveBack = hasBaskets && hasTickets && !isResale && !sale.showCancelled;
   const closing =
     (close: () => void) =>
     (result: Schemas['Return']): void => {
@@ -31,7 +35,7 @@ export function TicketChanges({ sale, showId, isResale, onExchange }: Props): Re
       close();
     };
   return (
-    <>
+    <div className={css.changes}>
       {hasTickets && <MoveSeats sale={sale} showId={showId} />}
       {mayGiveBack && (
         <div>
@@ -60,7 +64,7 @@ export function TicketChanges({ sale, showId, isResale, onExchange }: Props): Re
         ]}
       />
       {returned && <Returned {...returned} />}
-    </>
+    </div>
   );
 }
 

@@ -130,7 +130,7 @@ function SavedSeason({ id }: { id: string }): ReactNode {
         </p>
       </PageHead>
       <SeasonForm season={season} />
-      {may('counter') && <Renewals season={season} />}
+      <Renewals season={season} />
       <div className={css.row}>
         <CommandForm
           label={t`Delete the season`}
