@@ -116,7 +116,7 @@ usher_units(usher_actors "apart=/buyer_calls"
             "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
             "cold=/(customers|identity|invoices)/|/audience/box_office"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
-            "wiring=/wiring/" "baskets=/baskets/"
+            "wiring=/wiring/" "baskets=/baskets/|/sales/parts"
             "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
 usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations|venues)/"
             "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"

@@ -163,16 +163,18 @@ TEST_CASE_FIXTURE(Exchange, "a chargeback of a basket voids nothing, and is not 
   CHECK(sum(takings) == -2'400);
 }
 
-TEST_CASE_FIXTURE(Exchange, "a cancellation waits for the decision, and leaves out the exchange") {
+TEST_CASE_FIXTURE(Exchange, "a cancellation refunds an offered ticket only after an abort") {
   old.run(Order::CallOff{});
-  CHECK(old.paid().refunds.empty());
+  REQUIRE(old.paid().refunds.size() == 1);
+  CHECK(old.last().amount == Money{2'400});
   SUBCASE("after a commit") {
     commit();
-    CHECK(old.last().amount == Money{2'400});
+    CHECK(old.paid().refunds.size() == 1);
   }
   SUBCASE("after an abort") {
     conclude(false);
-    CHECK(old.last().amount == Money{4'800});
+    CHECK(old.paid().refunds.size() == 2);
+    CHECK(old.last().amount == Money{2'400});
   }
 }
 

@@ -92,6 +92,11 @@ Task<std::vector<Member>> with_other_nights(Invocation call, std::vector<Member>
   co_return members;
 }
 
+// It was sold at the box office to somebody who gave no address.
+bool is_anonymous(const Order::State& order) {
+  return order_of_guest(order.buyer) && order.contact.value_or(Contact{}).email.empty();
+}
+
 // A guest is one buyer by the address, to which all links are mailed.
 bool has_same_buyer(const Order::State& a, const Order::State& b) {
   if (!order_of_guest(a.buyer) || !order_of_guest(b.buyer)) return a.buyer == b.buyer;
@@ -103,7 +108,7 @@ Phrase why_not_joined(const Order::State& order, const Order::State& first, bool
   if (!order.show || order.resale) return phrase("A resold or single ticket must be paid alone");
   if (order.show->seller != first.show.value().seller)
     return phrase("A basket can only have shows of one seller");
-  if (!has_same_buyer(order, first))
+  if (!has_same_buyer(order, first) && !is_anonymous(order))
     return phrase("The orders of a basket must have one account or one e-mail address");
   if (!is_alone && order.basket_terms() && order.basket_terms()->replaces)
     return phrase("An exchange must be paid alone");
@@ -297,6 +302,11 @@ Task<BasketPlan> with_tickets(Invocation call, BasketPlan plan, SurrenderedTicke
 Task<BasketPlan> plan_basket(Invocation call, BasketRequest request) {
   if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   auto members = co_await basket_plan::named_orders(call, request);
+  // The first order's buyer gets the mail.
+  if (request.counter)
+    std::ranges::stable_partition(members, [](const basket_plan::Member& each) {
+      return !basket_plan::is_anonymous(*each.order.state);
+    });
   const UserId buyer = members.front().order.state->buyer;
   members = co_await basket_plan::with_other_nights(call, std::move(members));
   auto plan = co_await basket_plan::with_orders(call, members);

@@ -1,7 +1,6 @@
 #include "actors/market/baskets/seasons.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <limits>
 #include <utility>
 
@@ -16,6 +15,7 @@
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/venues/venue_service.hpp"
 
@@ -165,6 +165,45 @@ bool has_same_seats(const OrderedShow& a, const OrderedShow& b) {
       });
 }
 
+// Its counts are those of the fullest night.
+Task<SeasonSeats> free_on_each_night(Invocation call, SeasonDates dates) {
+  std::vector<Task<ShowOnSale>> reads;
+  for (const ShowId& id : dates.season.shows)
+    reads.push_back(show_on_sale(call, id, /*with_seats=*/true));
+  const auto nights = co_await values_of(std::move(reads));
+  const std::vector<CategoryPrice>& prices = dates.season.prices;
+  SeasonSeats free{{}, std::vector(prices.size(), std::numeric_limits<std::uint64_t>::max())};
+  for (const ShowOnSale& night : nights) {
+    if (!night.availability) co_return failed_with(night.failure.value_or(Failure::unavailable));
+    const std::string& own = night.availability->free_seats;
+    if (&night == &nights.front()) free.free_seats = own;
+    for (std::size_t i = 0; i < free.free_seats.size(); ++i)
+      free.free_seats[i] = static_cast<char>(i < own.size() ? free.free_seats[i] & own[i] : 0);
+    for (std::size_t i = 0; i < prices.size(); ++i) {
+      const auto category = category_in(*night.show.state, prices[i].category);
+      const auto& counts = night.availability->categories;
+      free.available[i] = std::min(
+          free.available[i], category < counts.size() && category ? counts[*category].free : 0);
+    }
+  }
+  co_return free;
+}
+
+// For each category of the show, how many of its own seats are in the bitmap.
+std::vector<std::uint64_t> count_seats(const Show::State& show, const SeatPlan& plan,
+                                       const std::string& bitmap) {
+  std::vector<std::uint64_t> in_plan(plan.categories.size()), counts(show.categories.size());
+  for (SeatIndex seat = 0; seat < plan.seats.size(); ++seat)
+    if (const std::size_t place = plan.place_of(seat); place / 8 < bitmap.size())
+      in_plan[plan.seats[seat].category] +=
+          static_cast<unsigned char>(bitmap[place / 8]) >> place % 8 & 1U;
+  const Show::CategoryIndex index{show.categories};
+  for (std::size_t i = 0; i < in_plan.size(); ++i)
+    if (const auto found = index.find(show.plan.category_for(plan.categories[i])))
+      counts[*found] += in_plan[i];
+  return counts;
+}
+
 Task<> drop_nights(Invocation call, std::vector<OrderId> nights) {
   std::vector<Task<Seen<Order>>> drops;
   for (const OrderId& id : nights)
@@ -204,7 +243,7 @@ Task<SeasonDates> read_season(Invocation call, UserId seller, SeasonId id) {
   const Season* season = venue.season(id);
   if (!season) co_return rejected_as(Rejection::not_found);
   if (!season->is_on_sale) {
-    const auto allowed = co_await attempt(authorise(call, Action::sell_at_counter, seller));
+    const auto allowed = co_await attempt(authorise(call, Action::view_sale, seller));
     if (!allowed && std::holds_alternative<Failure>(allowed.error().why))
       co_return tl::unexpected{allowed.error()};
     if (!allowed) co_return rejected_as(Rejection::not_found);
@@ -226,25 +265,21 @@ std::vector<Money> single_prices(const SeasonDates& dates, const std::string& ca
 }
 
 Task<SeasonSeats> free_in_season(Invocation call, SeasonDates dates) {
-  std::vector<Task<ShowOnSale>> reads;
-  for (const ShowId& id : dates.season.shows)
-    reads.push_back(show_on_sale(call, id, /*with_seats=*/true));
-  const auto nights = co_await values_of(std::move(reads));
-  const std::vector<CategoryPrice>& prices = dates.season.prices;
-  SeasonSeats free{{}, std::vector(prices.size(), std::numeric_limits<std::uint64_t>::max())};
-  for (const ShowOnSale& night : nights) {
-    if (!night.availability) co_return failed_with(night.failure.value_or(Failure::unavailable));
-    const std::string& own = night.availability->free_seats;
-    if (&night == &nights.front()) free.free_seats = own;
-    for (std::size_t i = 0; i < free.free_seats.size(); ++i)
-      free.free_seats[i] = static_cast<char>(i < own.size() ? free.free_seats[i] & own[i] : 0);
-    for (std::size_t i = 0; i < prices.size(); ++i) {
-      const auto category = seasons::category_in(*night.show.state, prices[i].category);
-      const auto& counts = night.availability->categories;
-      free.available[i] = std::min(
-          free.available[i], category < counts.size() && category ? counts[*category].free : 0);
-    }
-  }
+  auto free = co_await seasons::free_on_each_night(call, dates);
+  if (free.free_seats.empty()) co_return free;
+  const Seen<Show> first = dates.shows.front();
+  const auto bytes =
+      co_await call.market.shows.plan_bytes(dates.season.shows.front(), first.state->plan);
+  const auto counts = std::make_shared<std::vector<std::uint64_t>>();
+  const std::function<void()> count = [counts, first, bytes, seats = free.free_seats] {
+    *counts = seasons::count_seats(*first.state, decode_plan(bytes).value_or(SeatPlan{}), seats);
+  };
+  co_await call.market.shows.compute(dates.seller.text, count);
+  const auto quotas = first.state->quotas();
+  for (std::size_t i = 0; i < free.available.size(); ++i)
+    if (const auto own = seasons::category_in(*first.state, dates.season.prices[i].category))
+      if (const std::size_t quota = quotas[*own].owner; !first.state->categories[quota].capacity)
+        free.available[i] = std::min(free.available[i], (*counts)[quota]);
   co_return free;
 }
 
@@ -259,7 +294,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
   const auto is_chosen = [](const WantedItem& item) { return item.ticket.has_value(); };
   std::string& pickable = wanted.checkout.wanted.additions.season_seats;
   if (dates.shows.front().state->plan.seats() > 0 && !std::ranges::all_of(items, is_chosen)) {
-    auto free = co_await free_in_season(call, dates);
+    auto free = co_await seasons::free_on_each_night(call, dates);
     pickable = std::move(free.free_seats);
   }
   Seen<Order> first, last;
@@ -290,6 +325,10 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
                     Rejection::not_on_sale,
                     phrase("A season is not sold online while one of its dates has a waiting room"))
                     .value();
+    if (is(refusal, Rejection::account_required) && message_of(refusal).empty())
+      set_message(
+          refusal,
+          phrase("These tickets are only sold to accounts with a confirmed e-mail address"));
     if (const Phrase why = message_of(refusal);
         !why.empty() && !is(refusal, Rejection::invalid_answer))
       set_message(refusal, phrase("{0}: {1}", name, why));

@@ -20,7 +20,7 @@ struct SeasonDates {
   Season season;
   std::vector<Seen<Show>> shows;  // one for each of the season's
 };
-// Rejected as not_found. One that is not on sale needs a caller who may sell at the counter.
+// Rejected as not_found. One that is not on sale needs a caller who may see the sales.
 Task<SeasonDates> read_season(Invocation call, UserId seller, SeasonId id);
 
 // What is free on all nights.

@@ -2,6 +2,7 @@
 
 #include "actors/market/core/money_rows.hpp"
 #include "actors/market/core/seller_rows.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {
@@ -87,7 +88,13 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
     write_creation(by_buyer, state.placed_at, id);
     rows.push_back({view, by_buyer.take()});
   };
-  if (state.has_tickets()) add_buyer(View::orders_by_buyer, state.buyer);
+  // A basket or a gift card is in nobody's list of orders, but a scan of all orders must find it.
+  if (state.has_tickets())
+    add_buyer(View::orders_by_buyer, state.buyer);
+  else if (state.gift_card && !state.has_ended())
+    add_buyer(View::orders_by_buyer, unpaid_cards_of(state.gift_card->seller));
+  else
+    add_buyer(View::orders_by_buyer, UserId{"-"});
   if (state.status != Order::Status::complete) {
     if (const UserId* pool = state.pool()) add_buyer(View::orders_by_pool, *pool);
   } else if (state.guest && state.show && state.show->counting && !state.is_free()) {

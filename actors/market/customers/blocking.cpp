@@ -6,6 +6,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/memberships.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -86,6 +87,7 @@ Step stop_trading(Invocation call, UserId user, activity::Visit<TicketRow> on_li
   // The lists come before the orders, so that no new offer is missed.
   co_await activity::leave_waiting_lists(call, user);
   co_await activity::each_order(call, user, cancel_order);
+  co_await activity::each_order(call, unpaid_cards_of(user), cancel_order);
   co_return {};
 }
 

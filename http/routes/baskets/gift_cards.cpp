@@ -161,11 +161,11 @@ RouteTask<OrderRow> typed_card(Context& context, const Request& request, std::st
 void add_gift_card_routes(Routes& routes) {
   using namespace gift_card_routes;
   const auto clerk = allowed_to(Action::sell_at_counter, seller_for);
-  const auto editor = allowed_to(Action::manage_show, seller_for);
+  const auto manager = allowed_to(Action::manage_invoices, seller_for);
   const Route order{post_card, can_issue_tickets, form_body, buyer_or_staff};
   routes.on("GET", "/api/seller/gift-cards", {get_offer, clerk})
-      .on("PUT", "/api/seller/gift-cards", {put_offer, form_body, editor},
-          replayed_by({get_offer, editor}))
+      .on("PUT", "/api/seller/gift-cards", {put_offer, form_body, manager},
+          replayed_by({get_offer, manager}))
       .on("GET", "/api/seller/gift-cards/sold",
           {std::bind_front(list_cards, MoneyList::sold_gift_cards), clerk, Paged{}})
       .on("GET", "/api/gift-cards", {list_own_cards, signed_in, Paged{}})

@@ -190,7 +190,7 @@ void add_season_routes(Routes& routes) {
   const Route order{post_season_order, can_issue_tickets, form_body, buyer_or_staff,
                     path_id<SeasonId>};
   routes.on("GET", "/api/sellers/:id/offers", get_offers)
-      .on("GET", "/api/seasons", {list_seasons, allowed_to(Action::sell_at_counter, seller_for)})
+      .on("GET", "/api/seasons", {list_seasons, allowed_to(Action::view_sale, seller_for)})
       .on("PUT", "/api/seasons/:id", {put_season, form_body, editor, path_id<SeasonId>},
           replayed_by({get_saved, editor, path_id<SeasonId>}))
       .on("DELETE", "/api/seasons/:id", {delete_season, editor, path_id<SeasonId>})

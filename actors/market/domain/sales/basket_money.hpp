@@ -44,4 +44,7 @@ struct BasketReturns {
 // The baskets whose decision the order waits for.
 [[nodiscard]] std::vector<OrderId> awaited_baskets(const Order::State& order);
 
+// Stands for the buyer of a seller's unpaid gift cards in the list of orders by buyer.
+[[nodiscard]] inline UserId unpaid_cards_of(const UserId& seller) { return {"-" + seller.text}; }
+
 }  // namespace usher

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/basket_money.hpp"
+
 namespace usher {
 
 OrderStanding standing_of(const Order::State& order) {
@@ -12,8 +14,11 @@ OrderStanding standing_of(const Order::State& order) {
   const SaleAmounts amounts = order.amounts();
   if (amounts.owed != Money{}) return refund_due;
   if (amounts.charged_back != Money{}) return charged_back;
-  if (amounts.refunded != Money{})
-    return amounts.refunded < order.total() ? partly_refunded : refunded;
+  Money refunded_sum = amounts.refunded;  // without what has paid for other tickets
+  if (const Order::Payment* payment = order.captured_payment())
+    for (const Contribution& given : contributions_of(*payment))
+      if (given.is_committed) refunded_sum.minor -= given.amount.minor - given.returned.minor;
+  if (refunded_sum > Money{}) return refunded_sum < order.total() ? partly_refunded : refunded;
   const auto is_gone = [&](const LineItem& item) {
     return order.find_return(item.ticket) != nullptr || order.find_resale(item.ticket) != nullptr;
   };
