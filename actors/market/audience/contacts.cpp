@@ -6,6 +6,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -49,6 +50,30 @@ Task<Seen<Order>> supported_order(Invocation call, OrderId id) {
   co_return sale.order;
 }
 
+// The other orders of its purchase. A guest's link opens all nights of a season, but no other
+// order of a basket.
+Task<std::vector<OrderId>> bought_with(Invocation call, OrderId id, Seen<Order> order) {
+  const Order::State& state = *order.state;
+  std::vector<OrderId> others;
+  const Order::Payment* payment = state.captured_payment();
+  if (payment && payment->basket() && call.caller.user != state.buyer) {
+    const auto basket = co_await current_order(call, payment->basket()->basket);
+    for (const BasketPart& part : basket.state->basket.value().parts)
+      if (part.kind == BasketPart::Kind::order) others.push_back(part.order);
+  } else if (const SeasonNight* season = state.season()) {
+    others = season->nights;
+  }
+  std::erase(others, id);
+  co_return others;
+}
+
+Task<Seen<Order>> redirect(const Invocation& call, OrderId id, const Order::State& order,
+                           std::string email) {
+  Contact contact = order.contact.value_or(Contact{});
+  contact.email = std::move(email);
+  return store(call, id, order, std::move(contact));
+}
+
 }  // namespace
 }  // namespace contacts
 
@@ -85,9 +110,19 @@ Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email
     co_return rejected_as(
         Rejection::contact_not_changeable,
         phrase("The order belongs to an account, whose owner can change its address"));
-  Contact contact = before->contact.value_or(Contact{});
-  contact.email = std::move(email);
-  co_return co_await contacts::store(call, id, *before, std::move(contact));
+  // This order comes last, so that a repeat after a failure still finds the wrong address.
+  const std::string wrong = before->contact.value_or(Contact{}).email;
+  const auto others = co_await contacts::bought_with(call, id, order);
+  for (const OrderId& other : others) {
+    const auto read = co_await attempt(current_order(call, other));
+    auto moved = read;
+    if (read && order_of_guest(read->state->buyer) && read->state->contact &&
+        read->state->contact->email == wrong)
+      moved = co_await attempt(contacts::redirect(call, other, *read->state, email));
+    if (!moved && std::holds_alternative<Failure>(moved.error().why))
+      co_return tl::unexpected{moved.error()};
+  }
+  co_return co_await contacts::redirect(call, id, *before, std::move(email));
 }
 
 Task<Seen<Order>> claim_order(Invocation call, OrderId id, TimeMs link_at) {

@@ -59,14 +59,30 @@ struct NewSeason {
   TimeMs pay_by = 0;
 };
 
+// The same ID for each repeat, so that a holder gets one reservation. An attempt that met a taken
+// seat has cancelled its first night and never placed its last, and the next one needs new IDs.
+Task<OrderId> purchase_for(Invocation call, Season season, OrderId former) {
+  const auto drawn = id_from_hash<OrderId>(former.hex(), season.id.hex());
+  for (std::size_t number = 0; number < WantedRenewals::attempts_max; ++number) {
+    const auto id =
+        OrderId::mint(season.renewals_opened_at, 0, std::hash<OrderId>{}(drawn) + number);
+    const auto nights = night_ids(season, id);
+    auto read = co_await attempt(current_order(call, nights.front()));
+    const bool is_dropped = read && read->state->status == Order::Status::cancelled;
+    if (is_dropped) read = co_await attempt(current_order(call, nights.back()));
+    if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+    if (read || !is_dropped) co_return id;
+  }
+  co_return rejected_as(Rejection::order_cancelled, phrase("The seats are no longer reserved"));
+}
+
 // Gives false if the holder has nothing to renew.
 Task<bool> renew(Invocation call, std::shared_ptr<const NewSeason> next, Order::State old) {
   const Season& season = next->dates.season;
   const auto seats = co_await seats_of(call, old);
   if (seats.empty()) co_return false;
-  const auto drawn = id_from_hash<OrderId>(old.season()->nights.front().hex(), season.id.hex());
-  SeasonOrder wanted{
-      OrderId::mint(season.renewals_opened_at, 0, std::hash<OrderId>{}(drawn)), false, {}};
+  const auto purchase = co_await purchase_for(call, season, old.season()->nights.front());
+  SeasonOrder wanted{purchase, false, {}};
   Checkout& checkout = wanted.checkout;
   for (const OrderedSeat& seat : seats) {
     const auto item = co_await same_seat(seat, season.shows.front(), next->plan);

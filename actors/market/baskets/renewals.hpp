@@ -12,6 +12,7 @@ namespace usher {
 
 struct WantedRenewals {
   static constexpr std::size_t orders_at_once = 25;  // of the former season's night, in one call
+  static constexpr std::size_t attempts_max = 20;    // for one holder, while a seat is taken
 
   SeasonId from;
   TimeMs pay_by = 0;

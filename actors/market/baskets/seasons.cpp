@@ -62,15 +62,6 @@ Task<std::vector<Seen<Show>>> shows_of(const Invocation& call, const Season& sea
   return values_of(std::move(reads));
 }
 
-std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase) {
-  std::vector<OrderId> ids;
-  for (const ShowId& show : season.shows)
-    ids.push_back(
-        OrderId::mint(purchase.made_at(), show.slot(),
-                      std::hash<OrderId>{}(id_from_hash<OrderId>(purchase.hex(), show.hex()))));
-  return ids;
-}
-
 // Each item gets the name that its category has in the season.
 Answered<Money> price_items(const SeasonDates& dates, std::vector<WantedItem>& items) {
   const std::vector<CategoryPrice>& prices = dates.season.prices;
@@ -215,6 +206,15 @@ Task<> drop_nights(Invocation call, std::vector<OrderId> nights) {
 }  // namespace
 }  // namespace seasons
 
+std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase) {
+  std::vector<OrderId> ids;
+  for (const ShowId& show : season.shows)
+    ids.push_back(
+        OrderId::mint(purchase.made_at(), show.slot(),
+                      std::hash<OrderId>{}(id_from_hash<OrderId>(purchase.hex(), show.hex()))));
+  return ids;
+}
+
 Task<Season> save_season(Invocation call, UserId seller, Season season) {
   if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   if (const PayoutRules payouts = call.market.payments.payout_rules();
@@ -290,7 +290,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
   std::vector<WantedItem>& items = wanted.checkout.wanted.items;
   const Money total = co_await seasons::price_items(dates, items);
   SeasonNight night{dates.season.id, dates.season.name, total,
-                    seasons::night_ids(dates.season, wanted.purchase)};
+                    night_ids(dates.season, wanted.purchase)};
   const auto is_chosen = [](const WantedItem& item) { return item.ticket.has_value(); };
   std::string& pickable = wanted.checkout.wanted.additions.season_seats;
   if (dates.shows.front().state->plan.seats() > 0 && !std::ranges::all_of(items, is_chosen)) {

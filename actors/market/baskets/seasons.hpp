@@ -41,6 +41,8 @@ struct SeasonOrder {
   std::vector<UserId> counted_as = {};
   std::optional<AtCounter> counter = {};
 };
+// The orders of a purchase, one for each of the season's shows.
+[[nodiscard]] std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase);
 // Holds the same places on every night, or on none. Answers with the last night.
 Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder wanted);
 

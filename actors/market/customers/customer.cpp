@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -65,6 +66,10 @@ Task<Holdings> holdings_of(Invocation call, UserId user, PageRequest page) {
   if (pager.advance()) {
     auto shows = co_await show_summaries_of(call, user, pager.page());
     holdings.shows = pager.take(shows);
+  }
+  if (pager.advance()) {
+    auto cards = co_await market.ledger.orders_in(MoneyList::bought_gift_cards, user, pager.page());
+    holdings.gift_cards = pager.take(cards);
   }
   holdings.next = pager.next();
   co_return holdings;

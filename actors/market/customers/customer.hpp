@@ -20,6 +20,7 @@ struct Holdings {
   std::vector<TicketRow> listings;
   std::vector<TicketRow> received;  // by transfer
   std::vector<ShowSummary> shows;
+  std::vector<OrderRow> gift_cards;
   std::optional<std::string> next;  // a cursor, if any list has more
 };
 

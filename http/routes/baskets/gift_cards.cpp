@@ -115,6 +115,9 @@ Reply list_own_cards(Context& context, const Request& request, const Session& se
 Reply download_card(Context& context, const Request& request, const SaleAccess& sale) {
   const Order::State& card = *sale.order.state;
   if (!card.gift_card) co_return not_found();
+  if (!sale.viewer.is_buyer)
+    co_await authorise(context.call_by(sale.caller), Action::sell_at_counter,
+                       card.gift_card->seller);
   if (!sale.viewer.is_buyer && !sale.viewer.has_sold_card) co_return not_authorized();
   if (!card.captured_payment())
     co_return error_response(409, code::nothing_to_print, phrase("This gift card is not paid"));

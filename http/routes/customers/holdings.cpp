@@ -32,6 +32,8 @@ struct DocumentJob {
     json.key("payments").begin_array();
     for (const OrderRow& order : holdings.orders)
       if (!order.state.payments.empty()) write_sale(json, order.id, order.state, {}, currency);
+    for (const OrderRow& card : holdings.gift_cards)
+      write_sale(json, card.id, card.state, {}, currency);
     json.end_array();
     json.key("listings").raw(json_array(holdings.listings, currency));
     json.key("receivedTickets").raw(json_array(holdings.received, currency));
