@@ -49,6 +49,11 @@ export class Caller {
     return { status: response.status, headers: response.headers, body: parsed, code: parsed.errors?.[0]?.code };
   }
 
+  async importSeats(showId: string, csv: string): Promise<void> {
+    const response = await fetch(`${this.url}/api/shows/${showId}/seats`, { method: 'PUT', headers: { 'Content-Type': 'text/csv', ...this.credentials }, body: csv });
+    if (!response.ok) throw new Error(`The seats were refused: ${response.status} ${await response.text()}`);
+  }
+
   /** The body of a request that must succeed. */
   async ok<T = { id: string }>(method: string, path: string, body?: object): Promise<T> {
     const answer = await this.call<T>(method, path, body);

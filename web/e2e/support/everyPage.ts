@@ -2,12 +2,13 @@
 // for what must hold on all of them.
 import type { Page } from 'playwright-core';
 import type { Visitor } from './browser';
+import { buyerPlaces } from './buyerPlaces';
 import type { Client, Made } from './client';
 import type { House } from './house';
 import { operator_token } from './node';
 import { officePlaces } from './officePlaces';
 
-type Who = 'stranger' | 'ada' | 'newcomer' | 'cashier';
+type Who = 'stranger' | 'ada' | 'newcomer' | 'cashier' | 'subscriber';
 
 export interface Place {
   name: string;
@@ -56,6 +57,7 @@ export async function everyPage(house: House): Promise<Tour> {
   const [newcomer] = await house.signedIn('newcomer');
   const [ada, me] = await house.signedIn('ada');
   const [cashier, venue] = await house.signedIn('cashier');
+  const [subscriber, regular] = await house.signedIn('subscriber');
   const [seller, buyer] = [await house.person('bela'), await house.person('cleo')];
 
   const tickets: Made[] = [];
@@ -224,6 +226,7 @@ export async function everyPage(house: House): Promise<Tour> {
     { name: 'production-details', who: 'ada', path: `/productions/${production.id}/manage?tab=details`, shows: 'You can use Markdown' },
     { name: 'production-cancel', who: 'ada', path: `/productions/${production.id}/manage?tab=cancel`, shows: 'To postpone or cancel one date', then: (page) => page.getByRole('button', { name: 'Cancel the production' }).click() },
     ...(await officePlaces(venue)),
+    ...(await buyerPlaces(await house.person('playhouse'), regular)),
     { name: 'organisation', who: 'newcomer', path: '/organisation', shows: 'Name your own organisation' },
     { name: 'join', who: 'stranger', path: invitation.path, shows: 'Your role: Editor' },
     { name: 'signed-out', who: 'stranger', path: '/auth/signout', shows: 'You are signed out' },
@@ -255,7 +258,7 @@ export async function everyPage(house: House): Promise<Tour> {
     operatorTab('mail', (page) => page.getByText('Outgoing mail').waitFor()),
   ];
 
-  const visitors = { stranger, ada, newcomer, cashier };
+  const visitors = { stranger, ada, newcomer, cashier, subscriber };
   const visit = async (place: Place): Promise<Visitor> => {
     const visitor = visitors[place.who];
     const { page } = visitor;
