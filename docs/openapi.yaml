@@ -539,7 +539,7 @@ paths:
       tags: [orders]
       operationId: printOrder
       summary: The caller's valid tickets of an order.
-      description: The box office can also print the orders that it has sold.
+      description: The box office can also print the orders that it has sold. A basket's ID prints all its orders, up to 200 tickets.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
@@ -1314,6 +1314,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1845,6 +1846,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -4564,6 +4566,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -4959,7 +4962,7 @@ paths:
       description: |
         The buyer may do this within the show's `returnHoursBefore`, less its `returnFee`. The box office
         may do it at any time. A buyer returns a season only whole, by naming any of its orders without
-        `ticketIds`. A refusal is 409 `not_returnable` or `basket_refused`.
+        `ticketIds`. `giftCard` needs a seller who sells gift cards. A refusal is 409 `not_returnable` or `basket_refused`.
       security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
@@ -5061,7 +5064,7 @@ paths:
       operationId: renewSeason
       summary: Reserve their seats in this season for the holders of an earlier one.
       description: |
-        Each holder gets one mail, whose link opens the first night's order. The holder or staff pay it
+        Each holder gets one mail, whose link opens one night's order. The holder or staff pay it
         with POST /api/baskets. Send `next` as `after` until the answer has no `next`. A repeat reserves
         nothing twice.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
@@ -7771,7 +7774,7 @@ components:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: The lease has ended, field: 'leases[0]', code: lease_ended}]}
     BasketRefused:
-      description: "`basket_refused`, `payment_disputed`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved."
+      description: "`basket_refused`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved."
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
@@ -8094,7 +8097,7 @@ components:
         - `basket_refused`: A rule of baskets, exchanges or gift cards forbids this; the message says which.
         - `invalid_season`: A field of the season is not valid.
         - `invalid_gift_card`: A field of the gift card is not valid.
-        - `unknown_gift_card`: The seller has no gift card with this code.
+        - `unknown_gift_card`: There is no gift card with this code.
         - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
         - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
         - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
@@ -8412,6 +8415,7 @@ components:
         needsBasket: {type: boolean, description: Present if only POST /api/baskets can pay it.}
         seasonId: {$ref: '#/components/schemas/Id'}
         seasonName: {type: string, description: Present with `seasonId` for a night of a season.}
+        giftCard: {type: boolean, description: 'Present for a gift card, whose `tickets` are empty.'}
       example:
         userId: 65a1f0c2b3d4e5f60718293a
         status: created
@@ -8558,6 +8562,7 @@ components:
             id: {$ref: '#/components/schemas/Id'}
             name: {type: string}
             total: {type: number, description: Of all nights.}
+            tokens: {type: array, items: {type: string}, description: "For a guest: the token of each of `orderIds`. It is empty for a night that has another address or has joined an account."}
             orderIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
         exchange:
           type: object
@@ -8801,6 +8806,7 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         title: {type: string}
         startsAt: {type: string, description: Local time.}
+        startsAtUtc: {type: string, format: date-time}
         timeZone: {type: string}
         venue: {type: string}
         status: {$ref: '#/components/schemas/ShowStatus'}
@@ -8832,7 +8838,9 @@ components:
       type: object
       required: [giftCards, seasons]
       properties:
-        giftCards: {type: boolean}
+        baskets: {type: boolean, description: Whether the shop can pay several orders at once.}
+        takesGiftCards: {type: boolean, description: Whether a buyer may have a gift card of this seller.}
+        giftCards: {type: boolean, description: Whether the seller sells them now.}
         seasons: {type: array, items: {$ref: '#/components/schemas/Season'}}
     SeasonOrderForm:
       type: object
@@ -8897,7 +8905,7 @@ components:
       type: object
       required: [amount]
       properties:
-        amount: {type: [number, string], description: 'At most 10,000.'}
+        amount: {type: [number, string], description: 'At most 10,000, or 1,000,000 in a currency without decimals.'}
         name: {type: string, description: 'A guest must give this and `email`.'}
         email: {type: string}
         payment: {type: string, enum: [cash, terminal], description: 'Makes it a sale of the box office, which is paid at once.'}
@@ -9536,7 +9544,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         at: {type: string, format: date-time}
-        action: {type: string, description: 'Such as `invite`, `refund` or `cancel_show`. New actions may come.'}
+        action: {type: string, description: 'Such as `invite`, `refund`, `cancel_show` or `save_season`. New actions may come.'}
         userId: {type: string, description: The member who did it. Absent for an API key and for the operator.}
         email: {type: string}
         keyId: {type: string, description: The API key that did it.}
@@ -9823,7 +9831,7 @@ components:
         paid: {type: number, description: "Transfers, less their reversals."}
         boxOffice: {type: number, description: 'What the box office took, less its refunds and what it still owes. The seller has this money, so it is not part of `net`.'}
         giftCards: {type: number, description: The change in the outstanding total of gift cards.}
-        fromBoxOffice: {type: number, description: The value that exchanges and gift cards moved from counter sales to online sales.}
+        fromBoxOffice: {type: number, description: Money of the box office that has become an online sale or the balance of a gift card.}
         closing: {$ref: '#/components/schemas/PayeeBalance', description: The balance at the end of the month.}
     Statements:
       type: object
@@ -9925,6 +9933,7 @@ components:
             awaitsCover: {type: boolean, description: "A refund waits for the payee's money, or for the instruction `pay`."}
             needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves automatically until the instruction `accept` or `pay`.}
             disputeOpen: {type: boolean, description: "A dispute or an inquiry is open, so the bank may pay the buyer too."}
+            unexplainedRefunds: {type: number, description: "Present if a basket or its source has refunded more than it was asked for, because a restore lost the refund of a ticket. Repeat that refund; nothing is paid twice."}
             chargedBack: {type: boolean, description: "Present if a dispute was lost, so that the card takes no refund."}
             refundStatus: {$ref: '#/components/schemas/RefundStatus', description: "Of the latest refund. While the buyer is owed money, one that has not succeeded comes first."}
             failure: {type: string, description: Why that refund failed.}

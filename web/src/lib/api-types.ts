@@ -303,7 +303,7 @@ export interface paths {
         };
         /**
          * The caller's valid tickets of an order.
-         * @description The box office can also print the orders that it has sold.
+         * @description The box office can also print the orders that it has sold. A basket's ID prints all its orders, up to 200 tickets.
          */
         get: operations["printOrder"];
         put?: never;
@@ -3037,7 +3037,7 @@ export interface paths {
          * Return tickets for a gift card, or return a whole season.
          * @description The buyer may do this within the show's `returnHoursBefore`, less its `returnFee`. The box office
          *     may do it at any time. A buyer returns a season only whole, by naming any of its orders without
-         *     `ticketIds`. A refusal is 409 `not_returnable` or `basket_refused`.
+         *     `ticketIds`. `giftCard` needs a seller who sells gift cards. A refusal is 409 `not_returnable` or `basket_refused`.
          */
         post: operations["returnTickets"];
         delete?: never;
@@ -3095,7 +3095,7 @@ export interface paths {
         put?: never;
         /**
          * Reserve their seats in this season for the holders of an earlier one.
-         * @description Each holder gets one mail, whose link opens the first night's order. The holder or staff pay it
+         * @description Each holder gets one mail, whose link opens one night's order. The holder or staff pay it
          *     with POST /api/baskets. Send `next` as `after` until the answer has no `next`. A repeat reserves
          *     nothing twice.
          */
@@ -5047,7 +5047,7 @@ export interface components {
          *     - `basket_refused`: A rule of baskets, exchanges or gift cards forbids this; the message says which.
          *     - `invalid_season`: A field of the season is not valid.
          *     - `invalid_gift_card`: A field of the gift card is not valid.
-         *     - `unknown_gift_card`: The seller has no gift card with this code.
+         *     - `unknown_gift_card`: There is no gift card with this code.
          *     - `invalid_answer`: An answer to one of the show's questions is missing or not valid.
          *     - `invalid_receipt`: The amount or the way of a payment that staff record is not valid.
          *     - `invalid_bank_account`: The holder, the IBAN or the BIC is not valid.
@@ -5399,6 +5399,8 @@ export interface components {
             seasonId?: components["schemas"]["Id"];
             /** @description Present with `seasonId` for a night of a season. */
             seasonName?: string;
+            /** @description Present for a gift card, whose `tickets` are empty. */
+            giftCard?: boolean;
         };
         Payment: {
             id: components["schemas"]["Id"];
@@ -5583,6 +5585,8 @@ export interface components {
                 name: string;
                 /** @description Of all nights. */
                 total: number;
+                /** @description For a guest: the token of each of `orderIds`. It is empty for a night that has another address or has joined an account. */
+                tokens?: string[];
                 orderIds: components["schemas"]["Id"][];
             };
             /** @description Present if the order replaces these tickets. */
@@ -5852,6 +5856,8 @@ export interface components {
             title: string;
             /** @description Local time. */
             startsAt: string;
+            /** Format: date-time */
+            startsAtUtc?: string;
             timeZone: string;
             venue: string;
             status: components["schemas"]["ShowStatus"];
@@ -5880,6 +5886,11 @@ export interface components {
             freeSeats: string;
         };
         SellerOffers: {
+            /** @description Whether the shop can pay several orders at once. */
+            baskets?: boolean;
+            /** @description Whether a buyer may have a gift card of this seller. */
+            takesGiftCards?: boolean;
+            /** @description Whether the seller sells them now. */
             giftCards: boolean;
             seasons: components["schemas"]["Season"][];
         };
@@ -5938,7 +5949,7 @@ export interface components {
             outstanding: number;
         };
         GiftCardForm: {
-            /** @description At most 10,000. */
+            /** @description At most 10,000, or 1,000,000 in a currency without decimals. */
             amount: number | string;
             /** @description A guest must give this and `email`. */
             name?: string;
@@ -6731,7 +6742,7 @@ export interface components {
             id: components["schemas"]["Id"];
             /** Format: date-time */
             at: string;
-            /** @description Such as `invite`, `refund` or `cancel_show`. New actions may come. */
+            /** @description Such as `invite`, `refund`, `cancel_show` or `save_season`. New actions may come. */
             action: string;
             /** @description The member who did it. Absent for an API key and for the operator. */
             userId?: string;
@@ -7029,7 +7040,7 @@ export interface components {
             boxOffice?: number;
             /** @description The change in the outstanding total of gift cards. */
             giftCards?: number;
-            /** @description The value that exchanges and gift cards moved from counter sales to online sales. */
+            /** @description Money of the box office that has become an online sale or the balance of a gift card. */
             fromBoxOffice?: number;
             /** @description The balance at the end of the month. */
             closing: components["schemas"]["PayeeBalance"];
@@ -7142,6 +7153,8 @@ export interface components {
             needsReview: boolean;
             /** @description A dispute or an inquiry is open, so the bank may pay the buyer too. */
             disputeOpen?: boolean;
+            /** @description Present if a basket or its source has refunded more than it was asked for, because a restore lost the refund of a ticket. Repeat that refund; nothing is paid twice. */
+            unexplainedRefunds?: number;
             /** @description Present if a dispute was lost, so that the card takes no refund. */
             chargedBack?: boolean;
             /** @description Of the latest refund. While the buyer is owed money, one that has not succeeded comes first. */
@@ -8078,7 +8091,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description `basket_refused`, `payment_disputed`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved. */
+        /** @description `basket_refused`, `not_returnable` or `awaits_reconciliation`. The orders stay reserved. */
         BasketRefused: {
             headers: {
                 [name: string]: unknown;
@@ -10108,6 +10121,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -10819,6 +10833,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -14929,6 +14944,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
