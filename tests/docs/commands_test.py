@@ -142,7 +142,7 @@ def scenarios():
     yield "README, one node", node + purchase
     for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
                  "extras.md", "pay-later.md", "codes.md", "box-office.md", "invoices.md",
-                 "audience.md", "productions.md", "pictures.md", "guests.md"]:
+                 "audience.md", "productions.md", "pictures.md", "guests.md", "baskets.md"]:
         yield page, node + examples("reference/shows.md") + examples(f"reference/{page}")
     with_operator = "export USHER_OPERATOR_TOKEN=my-secret\n" + node
     yield "accounts.md", (with_operator + examples("reference/shows.md")
