@@ -9036,6 +9036,9 @@ components:
         tax: {type: number, description: The part of the total that is tax.}
         extras: {type: array, items: {$ref: '#/components/schemas/OrderedExtra'}, description: 'One for each unit. Absent if there are none.'}
         paysLater: {type: boolean, description: Present if it was placed to be paid later.}
+        needsBasket: {type: boolean, description: Present if only POST /api/baskets can pay it.}
+        seasonId: {$ref: '#/components/schemas/Id'}
+        seasonName: {type: string, description: Present with `seasonId` for a night of a season.}
     OrderPeople:
       type: object
       required: [order, sellerId, holders]

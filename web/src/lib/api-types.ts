@@ -6125,6 +6125,11 @@ export interface components {
             extras?: components["schemas"]["OrderedExtra"][];
             /** @description Present if it was placed to be paid later. */
             paysLater?: boolean;
+            /** @description Present if only POST /api/baskets can pay it. */
+            needsBasket?: boolean;
+            seasonId?: components["schemas"]["Id"];
+            /** @description Present with `seasonId` for a night of a season. */
+            seasonName?: string;
         };
         OrderPeople: {
             order: components["schemas"]["FoundOrder"];
