@@ -22,7 +22,7 @@ if(NOT TARGET usher_raft)
   usher_skipped_test(archive_cluster "Go and etcd/raft are missing")
 endif()
 
-foreach(folder admission archive customers fairness ledger office shows storefront)
+foreach(folder admission archive baskets customers fairness ledger office shows storefront)
   usher_scripts(${folder} TIMEOUT 300)
 endforeach()
 usher_scripts(docs TIMEOUT 300 EXCEPT site)  # ./dev docs runs that one, on the site that it builds

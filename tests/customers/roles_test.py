@@ -29,6 +29,12 @@ SEATS = b"row,seat,category\nA,1,Stalls\nA,2,Stalls\n"
 SEATED = [{"name": "Stalls", "price": 20}]
 SEASON = {"title": "Hamlet", "venue": "Hall", "timeZone": "UTC", "dates": ["2037-06-14T19:30"],
           "categories": SEATED}
+# These need a shop without direct payouts.
+BASKET_OPERATIONS = {
+    "quoteBasket", "payBasket", "refundBasket", "returnTickets", "listSeasons", "saveSeason",
+    "deleteSeason", "renewSeason", "getSeason", "orderSeason", "getGiftCardSettings",
+    "setGiftCardSettings", "listSoldGiftCards", "orderGiftCard", "printGiftCard",
+    "getGiftCardBalance"}
 
 
 def operations_with(scheme):
@@ -37,14 +43,58 @@ def operations_with(scheme):
             for _, text in blocks(item, 4, "get|post|put|delete") if scheme in text}
 
 
-class Roles(SharedShop):
+def fixed(method, path, body=None):
+    return lambda: (method, path, body)
+
+
+class TeamShop(SharedShop):
+    def setUp(self):
+        super().setUp()
+        self.team = Team(self, self.seller)
+        self.owner = self.team.owner
+
+    def send(self, person, request):
+        method, path, body = request
+        kind = {"Content-Type": "text/csv"} if isinstance(body, bytes) else {}
+        return self.node.call(method, f"/api/{path}", body, person.headers | kind)
+
+    def check(self, table, insiders, outsiders):
+        for operation, (allowed, make) in table.items():
+            with self.subTest(operation):
+                request = make()
+                for name, person in outsiders.items():
+                    self.assertIn(self.send(person, request).status, (401, 404), name)
+                for role, person in insiders:
+                    answer = self.send(person, make() if role in allowed else request)
+                    if role in allowed and operation == "createDashboardLink":
+                        self.assertIn("has no dashboard", answer.text)  # the sandbox's answer
+                    elif role in allowed:
+                        self.assertLess(answer.status, 300, f"{role}: {answer.text}")
+                    else:
+                        self.assertEqual((answer.status, answer.json["errors"][0]["code"]),
+                                         (403, "role_forbids"), role)
+
+    def outsiders(self):
+        rival = Team(self, self.person())
+        removed, revoked = self.team.add("owner"), self.team.key("owner")
+        self.team.remove(removed)
+        last_key = self.owner.does("GET", self.team.path)["keys"][-1]["id"]
+        self.owner.does("DELETE", f"{self.team.path}/keys/{last_key}")
+        return {"visitor": self.visitor, "removed member": removed, "revoked key": revoked,
+                "owner of another": self.team.acting(rival.founder),
+                "key of another": self.person(rival.key("owner").headers
+                                              | {"Usher-Organisation": self.team.id})}
+
+    def insiders(self):
+        return [(role, make(role)) for role in ROLES for make in (self.team.add, self.team.key)]
+
+
+class Roles(TeamShop):
     settings = {"payments.connect": "true", "orders.live_per_buyer_max": "0"}
     sends_mail = True
 
     def setUp(self):
         super().setUp()
-        self.team = Team(self, self.seller)
-        self.owner = self.team.owner
         self.origin = f"http://127.0.0.1:{self.node.port}"
         self.owner.does("POST", "seller/onboarding", returnUrl=self.origin)
         self.show = self.owner.publish(capacity=1000)
@@ -78,9 +128,6 @@ class Roles(SharedShop):
 
         def new(kind, form):
             return f"{kind}/{owner.does('POST', kind, **form)['id']}"
-
-        def fixed(method, path, body=None):
-            return lambda: (method, path, body)
 
         table = {
             "listMyTickets": (SEE, fixed("GET", "tickets/mine")),
@@ -163,9 +210,9 @@ class Roles(SharedShop):
         for path, name in ((draft, "Show"), (season, "Production")):
             table |= {f"set{name}Picture": (EDIT, fixed("PUT", f"{path}/picture", png())),
                       f"remove{name}Picture": (EDIT, fixed("DELETE", f"{path}/picture"))}
-        return table | self.office_requests(fixed)
+        return table | self.office_requests()
 
-    def office_requests(self, fixed):
+    def office_requests(self):
         owner, details = self.owner, {"name": "Theatre", "address": "Bonn", "timeZone": "UTC"}
         owner.does("PUT", "seller/invoice-details", **details)
         code = f"codes/{owner.does('POST', 'codes', percentOff=10)['id']}"
@@ -230,43 +277,10 @@ class Roles(SharedShop):
             "previewMessage": (EDIT, fixed("POST", f"{messages}/preview", message)),
             "sendMessage": (EDIT, lambda: ("POST", f"shows/{owner.publish()}/messages", message))}
 
-    def send(self, person, request):
-        method, path, body = request
-        kind = {"Content-Type": "text/csv"} if isinstance(body, bytes) else {}
-        return self.node.call(method, f"/api/{path}", body, person.headers | kind)
-
-    def check(self, table, insiders, outsiders):
-        for operation, (allowed, make) in table.items():
-            with self.subTest(operation):
-                request = make()
-                for name, person in outsiders.items():
-                    self.assertIn(self.send(person, request).status, (401, 404), name)
-                for role, person in insiders:
-                    answer = self.send(person, make() if role in allowed else request)
-                    if role in allowed and operation == "createDashboardLink":
-                        self.assertIn("has no dashboard", answer.text)  # the sandbox's answer
-                    elif role in allowed:
-                        self.assertLess(answer.status, 300, f"{role}: {answer.text}")
-                    else:
-                        self.assertEqual((answer.status, answer.json["errors"][0]["code"]),
-                                         (403, "role_forbids"), role)
-
-    def outsiders(self):
-        rival = Team(self, self.person())
-        removed, revoked = self.team.add("owner"), self.team.key("owner")
-        self.team.remove(removed)
-        last_key = self.owner.does("GET", self.team.path)["keys"][-1]["id"]
-        self.owner.does("DELETE", f"{self.team.path}/keys/{last_key}")
-        return {"visitor": self.visitor, "removed member": removed, "revoked key": revoked,
-                "owner of another": self.team.acting(rival.founder),
-                "key of another": self.person(rival.key("owner").headers
-                                              | {"Usher-Organisation": self.team.id})}
-
     def test_members_and_keys_can_do_what_their_role_allows_and_nobody_else_can(self):
         table = self.requests()
-        self.assertEqual(set(table), operations_with("{apiKey: []}"))
-        insiders = [(role, make(role)) for role in ROLES for make in (self.team.add, self.team.key)]
-        self.check(table, insiders, self.outsiders())
+        self.assertEqual(set(table), operations_with("{apiKey: []}") - BASKET_OPERATIONS)
+        self.check(table, self.insiders(), self.outsiders())
 
     def test_only_owners_manage_the_team_and_keys_never_do(self):
         path, team = self.team.path, self.team
@@ -293,6 +307,69 @@ class Roles(SharedShop):
         for person in (self.owner, self.team.key("owner")):
             for path in (f"orders/{self.paid['orderId']}", f"tickets/{self.paid['id']}/code"):
                 self.assertEqual(person.call("GET", path).status, 401)
+
+
+class BasketRoles(TeamShop):
+    def setUp(self):
+        super().setUp()
+        self.shows = [self.owner.publish(capacity=1000) for _ in range(2)]
+        self.form = {"name": "Summer", "showIds": self.shows, "onSale": False,
+                     "prices": [{"category": "Floor", "price": 30}]}
+        self.old, self.new = self.saved("1"), self.saved("2")
+        self.seller_path = f"sellers/{self.team.id}"
+        self.owner.does("PUT", "seller/gift-cards", onSale=True)
+        self.cash_card = {"amount": 25, "payment": "cash"}
+        self.card = self.owner.does("POST", f"{self.seller_path}/gift-cards",
+                                    **self.cash_card)["orderId"]
+
+    def saved(self, digit):
+        self.owner.does("PUT", f"seasons/{digit * 24}", **self.form)
+        return f"seasons/{digit * 24}"
+
+    def counter_sale(self, payment):
+        return self.owner.does("POST", "box-office/sales", payment=payment,
+                               **places(self.shows[0]))["orderId"]
+
+    def counter_basket(self):
+        return {"orders": [{"id": self.counter_sale("basket")}], "payment": "cash"}
+
+    def online_basket(self):
+        return self.ann.does("POST", "baskets", orders=[{"id": self.ann.hold(self.shows[0])["id"]}],
+                             token="tok_visa")["orderId"]
+
+    def test_members_and_keys_can_do_what_their_role_allows_and_nobody_else_can(self):
+        seller, season_order = self.seller_path, {"payment": "basket"} | places(self.shows[0])
+        table = {
+            "quoteBasket": (COUNTER, fixed("POST", "baskets/quotes", self.counter_basket())),
+            "payBasket": (COUNTER, lambda: ("POST", "baskets", self.counter_basket())),
+            "refundBasket": (MANAGE, lambda: ("POST", f"baskets/{self.online_basket()}/refunds",
+                                              None)),
+            "returnTickets": (COUNTER, lambda: (
+                "POST", f"orders/{self.counter_sale('cash')}/returns", {"giftCard": True})),
+            "listSeasons": (SALES, fixed("GET", "seasons")),
+            "saveSeason": (EDIT, fixed("PUT", self.new, self.form)),
+            "deleteSeason": (EDIT, lambda: ("DELETE", self.saved("3"), None)),
+            "renewSeason": (EDIT, fixed("POST", f"{self.new}/renewals",
+                                        {"from": "1" * 24, "payBy": "2037-06-01"})),
+            "orderSeason": (COUNTER, fixed("POST", f"{seller}/{self.new}/orders", season_order)),
+            "getGiftCardSettings": (COUNTER, fixed("GET", "seller/gift-cards")),
+            "setGiftCardSettings": (MANAGE, fixed("PUT", "seller/gift-cards", {"onSale": True})),
+            "listSoldGiftCards": (COUNTER, fixed("GET", "seller/gift-cards/sold")),
+            "orderGiftCard": (COUNTER, fixed("POST", f"{seller}/gift-cards", self.cash_card)),
+            "printGiftCard": (COUNTER, fixed("GET", f"orders/{self.card}/gift-card.pdf"))}
+        self.assertEqual({*table, "getSeason", "getGiftCardBalance"}, BASKET_OPERATIONS)
+        self.check(table, self.insiders(), self.outsiders())
+
+    def test_a_season_that_is_not_on_sale_is_hidden_from_all_who_see_no_sales(self):
+        for role, person in self.insiders() + list(self.outsiders().items()):
+            answer = person.call("GET", f"{self.seller_path}/{self.new}")
+            self.assertEqual(answer.status, 200 if role in SALES else 404, role)
+
+    def test_a_balance_names_its_card_only_to_those_who_sell_at_the_counter(self):
+        code = self.owner.does("GET", f"orders/{self.card}/payment")["giftCard"]["code"]
+        for role, person in self.insiders() + [("buyer", self.ann)]:
+            found = person.does("POST", "gift-cards/balances", code=code)
+            self.assertEqual("orderId" in found, role in COUNTER, role)
 
 
 if __name__ == "__main__":

@@ -22,11 +22,11 @@ UNRECORDED = {
     "Its link works once, and a repeat only signs in.": "changeAddress",
     "Its link works once for each key, and a repeat signs in again.": "signInByLink",
     "It stores nothing.": "newSecondFactorSecret",
-    "It adds only what is missing.": "addGuestOrders",
+    "It adds only what is missing.": "addGuestOrders renewSeason",
     "It is a read, and a POST only to keep an address out of logs.":
         "lookUp lookUpTickets searchOrders searchAllOrders",
     "It is a read, and a POST only to keep a token out of logs.":
-        "lookUpInvitation tryCode previewGift",
+        "lookUpInvitation tryCode previewGift quoteBasket getGiftCardBalance",
     "It is a read, and a POST only because its text is long.": "previewMessage",
     "An invitation works once, and changes nothing for a member.": "acceptInvitation",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
@@ -45,11 +45,14 @@ UNVERSIONED = {
         "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
         "startOnboarding createDashboardLink startReconciliation createOrganisation inviteMember "
         "createApiKey createProduction copyShow createCode sellAtBoxOffice sendMessage "
-        "createVisitor createGuestOrder createGift resendTickets",
+        "createVisitor createGuestOrder createGift resendTickets payBasket returnTickets "
+        "orderSeason renewSeason orderGiftCard",
     "It is an action on a gift or on the shop's identity, which show no version.":
         "acceptGift setShop setLegalPage setLogo removeLogo",
     "A hall has a tag instead, and the list of sites shows no version.":
         "saveHall deleteHall setSites",
+    "A season and the sale of gift cards show no version.":
+        "saveSeason deleteSeason setGiftCardSettings",
     "It is an action on an organisation or a production, which show no version.":
         "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
         "unblockOrganisation addDates publishProduction stopProduction cancelProduction "
@@ -65,11 +68,11 @@ UNVERSIONED = {
         "removeSecondFactorAsOperator addOperator removeOperator",
     "It is a read.":
         "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage previewGift "
-        "searchAllOrders",
+        "searchAllOrders quoteBasket getGiftCardBalance",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts moveBuyer setOrderContact "
         "eraseOrderContact relistTickets claimOrder correctAddress recordReceipt recordPayback "
-        "moveDeadline setAnswers",
+        "moveDeadline setAnswers refundBasket",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
     "It is an action on a subscription or a mail, which show no version.":
         "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "
@@ -83,7 +86,8 @@ UNVERSIONED = {
 CREATING = ("signUp createTicket createShow createOrder createPayment createRefund checkIn "
             "replaceTicketCode transferTicket createStaffLink createServiceToken rotateSecret "
             "rotateTicketKey createOrganisation inviteMember createApiKey createProduction "
-            "copyShow createCode sellAtBoxOffice sendMessage createGuestOrder createGift").split()
+            "copyShow createCode sellAtBoxOffice sendMessage createGuestOrder createGift "
+            "payBasket returnTickets orderSeason orderGiftCard").split()
 
 # They change by themselves between a request and its repeat.
 VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}
@@ -252,8 +256,8 @@ class Conventions(RouteCase):
                                         range(4)))
             for answer in answers:
                 call.check(answer)
-            made = [{name: answer.json.get(name) for name in ("id", "code", "token", "secret")}
-                    for answer in answers]
+            names = "id", "orderId", "basketId", "code", "token", "secret"
+            made = [{name: answer.json.get(name) for name in names} for answer in answers]
             self.assertEqual(made, made[:1] * 4)
 
         self.for_each(lambda operation: operation.id in CREATING, check)

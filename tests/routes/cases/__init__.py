@@ -5,11 +5,12 @@ times against one shop, so a write must not use up anything that cases share.
 """
 import re
 
-from . import (accounts, admission, cluster, events, ledger, listings, office, operator, orders,
-               organisations, pictures, productions, reservations, shows, storefront, venues)
+from . import (accounts, admission, baskets, cluster, events, ledger, listings, office, operator,
+               orders, organisations, pictures, productions, reservations, shows, storefront,
+               venues)
 
-MODULES = [accounts, admission, cluster, events, ledger, listings, office, operator, orders,
-           organisations, pictures, productions, reservations, shows, storefront, venues]
+MODULES = [accounts, admission, baskets, cluster, events, ledger, listings, office, operator,
+           orders, organisations, pictures, productions, reservations, shows, storefront, venues]
 
 
 def case_of(operation):
