@@ -17,6 +17,8 @@ void check_disk(const std::shared_ptr<MemoryDisk>& disk, Findings& findings) {
   const auto report = verify(store, options);
   for (const auto& finding : report.findings) findings.report("P6", text_of(finding));
   for (const auto& finding : replay.findings()) findings.report("P6", text_of(finding));
+  for (const auto& fault : replay.counts().baskets.missing_orders(report.shard_count, report.held))
+    findings.report("P12", fault);
 }
 
 void check_that_loss_is_seen(const std::shared_ptr<MemoryDisk>& disk, JournalOptions options,

@@ -5,9 +5,14 @@
 file(GLOB rules CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/domain/sales/*.cpp
      ${PROJECT_SOURCE_DIR}/actors/market/domain/tickets/*.cpp)
 seeded_copy(seeded_rules seeded_bugs.cmake ${rules})
+# Likewise the use cases of baskets, which are one unit of usher_actors.
+file(GLOB use_cases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/baskets/*.cpp)
+seeded_copy(seeded_baskets seeded_basket_bugs.cmake ${use_cases}
+            ${PROJECT_SOURCE_DIR}/actors/market/sales/parts.cpp)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} LINK usher_simulation
+file(GLOB sources CONFIGURE_DEPENDS *.cpp theatre/*.cpp)
+usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} ${seeded_baskets}
+                   LINK usher_simulation
                    APART shop_sim_test.cpp)
 usher_optimise(-Og shop_sim_tests)
 usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000)

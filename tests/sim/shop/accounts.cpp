@@ -12,14 +12,6 @@ namespace {
 
 constexpr std::size_t person_count = 14;
 
-Story sign_up(Shop& shop, const Person& person) {
-  const Account::SignUp wanted{person.id, person.email.text, "hash"};
-  co_await attempt(shop.client.call(person.id, open_account, person.email, wanted));
-  const std::string account = account_of(person.id);
-  co_await attempt(shop.client.call(person.id, request::onboard, account));
-  co_return Done{};
-}
-
 Task<Seen<Account>> set_blocked(Shop& shop, const Person& person, Account::Change change) {
   return shop.client.call(the_operator, request::change_account, person.id,
                           Account::Command{Account::Update{person.id, change}});
@@ -31,6 +23,14 @@ Task<Seen<Account>> move_account(Invocation call, Email address) {
 }
 
 }  // namespace
+
+Story sign_up(Shop& shop, const Person& person) {
+  const Account::SignUp wanted{person.id, person.email.text, "hash"};
+  co_await attempt(shop.client.call(person.id, open_account, person.email, wanted));
+  const std::string account = account_of(person.id);
+  co_await attempt(shop.client.call(person.id, request::onboard, account));
+  co_return Done{};
+}
 
 Story sign_everybody_up(Shop& shop) {
   for (std::size_t i = 0; i < person_count; ++i) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/sales/ledger.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/sim/shop/bank.hpp"
 
@@ -27,7 +28,7 @@ inline constexpr std::uint64_t members_code_uses = 4;
 // The extras of the second seller's show. Wine is taxed only if the show is.
 inline constexpr Cents wine_price = 433;
 inline constexpr Cents wine_tax_percent = 25;
-inline constexpr Cents donation = 555;
+inline constexpr Cents donation_amount = 555;
 
 struct ShowFacts {
   ShowId id;
@@ -138,6 +139,13 @@ struct Entitlements {
   Cents buyer = 0;  // goes back, by refunds and chargebacks
   Cents payee = 0;
   Cents commission = 0;
+};
+
+// What the ledger's totals and the operator's lists must show.
+struct ExpectedMoney {
+  Balances shop;  // without the accounts of payees
+  std::set<OrderId> debts;
+  std::set<OrderId> disputed;
 };
 
 // What the bank has done with one charge.

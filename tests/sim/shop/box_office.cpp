@@ -95,19 +95,24 @@ Story move_seat(Shop& shop, Sale& sale) {
   co_return Done{};
 }
 
+Story expect_cash_report(Shop& shop, UserId seller, Cents in_till) {
+  Cents reported = 0;
+  const auto page = co_await attempt(shop.client.call(seller, cash_movements));
+  for (const CounterMovement& each : page.value().rows)
+    reported += each.is_refund ? -each.amount.minor : each.amount.minor;
+  shop.expect(
+      reported == in_till, "cash",
+      "the report has " + std::to_string(reported) + ", and the till " + std::to_string(in_till));
+  co_return Done{};
+}
+
 Story compare_cash_report(Shop& shop) {
   for (const ShowFacts& show : shop.books.shows) {
     Cents in_till = 0;
     for (const auto& [id, sale] : shop.books.sales)
       if (sale.is_at_counter && sale.is_paid && sale.show == &show)
         in_till += sale.total() - sale.paid_back_at_counter();
-    Cents reported = 0;
-    const auto page = co_await attempt(shop.client.call(show.seller, cash_movements));
-    for (const CounterMovement& each : page.value().rows)
-      reported += each.is_refund ? -each.amount.minor : each.amount.minor;
-    shop.expect(
-        reported == in_till, "cash",
-        "the report has " + std::to_string(reported) + ", and the till " + std::to_string(in_till));
+    co_await expect_cash_report(shop, show.seller, in_till);
   }
   co_return Done{};
 }

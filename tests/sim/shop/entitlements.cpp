@@ -35,7 +35,8 @@ Cents Sale::paid_back_at_counter() const {
 }
 
 Cents ShowFacts::total_at(TimeMs time, const std::string& category, const std::string& code) const {
-  if (category == "Wine" || category == "Fund") return category == "Wine" ? wine_price : donation;
+  if (category == "Wine" || category == "Fund")
+    return category == "Wine" ? wine_price : donation_amount;
   Cents price = price_at(time, category);
   if (code == members_code && (category == "Adult" || category == "Member"))
     price -= (price * 20 + 50) / 100;

@@ -4,6 +4,7 @@
 #include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "tests/sim/shop/people.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 
 namespace usher::sim::shop {
 namespace {
@@ -53,7 +54,7 @@ void add_festival_categories(const ShowFacts& show, std::vector<Show::Category>&
 
 void add_to_festival_order(Dice& dice, OrderRequest& wanted) {
   if (dice.one_in(2)) wanted.additions.extras.push_back({"Wine", 1 + dice.below(2)});
-  if (dice.one_in(3)) wanted.additions.extras.push_back({"Fund", 1, Money{donation}});
+  if (dice.one_in(3)) wanted.additions.extras.push_back({"Fund", 1, Money{donation_amount}});
   wanted.additions.answers.given.push_back(the_answer);
 }
 
@@ -95,6 +96,7 @@ Story compare_festival(Shop& shop) {
   const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
   std::uint64_t wines = 0;
   for (const OrderRow& row : orders.value().rows) {
+    if (theatre::is_of_theatre(shop, row)) continue;
     const OrderId& id = row.id;
     const Order::State& order = row.state;
     const Sale& sale = shop.books.sales.at(id);

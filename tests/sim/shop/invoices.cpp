@@ -10,11 +10,6 @@ namespace {
 
 constexpr std::size_t number_digits = 6;
 
-struct Billed {
-  Cents gross = 0;
-  Cents tax = 0;
-};
-
 Task<Seen<Invoicer>> set_invoice_details(Invocation call) {
   const Invoicer::Command set = Invoicer::SetDetails{{{"Theatre", "Bonn"}, "", "", "UTC"}};
   return call.market.invoices.ask(call.user(), set, call.ask_options());
@@ -47,10 +42,6 @@ void expect_numbers(Shop& shop, const UserId& seller, const std::vector<RatedDoc
   }
 }
 
-Cents tax_in(Cents gross, Cents percent) {
-  return (2 * gross * percent + 100 + percent) / (2 * (100 + percent));
-}
-
 // A reseller who is paid by payout issues no invoice.
 void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
   const bool is_billed = sale.is_paid && sale.show && sale.show->tax_percent > 0 &&
@@ -78,9 +69,29 @@ void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
 
 }  // namespace
 
+Cents tax_in(Cents gross, Cents percent) {
+  return (2 * gross * percent + 100 + percent) / (2 * (100 + percent));
+}
+
+Story add_documents(Shop& shop, UserId seller, std::map<OrderId, Billed>& billed) {
+  const auto page = co_await attempt(shop.client.call(seller, all_documents));
+  expect_numbers(shop, seller, page.value().rows);
+  for (const auto& [document, rates] : page->rows) {
+    billed[document.order].gross += document.gross.minor;
+    billed[document.order].tax += document.tax.minor;
+    shop.count(document.gross < Money{} ? "credit note" : "invoice");
+  }
+  co_return Done{};
+}
+
+Story enter_invoice_details_of(Shop& shop, UserId seller) {
+  co_await attempt(shop.client.call(seller, set_invoice_details));
+  co_return Done{};
+}
+
 Story enter_invoice_details(Shop& shop) {
   for (std::size_t i = 0; i < seller_count; ++i)
-    co_await attempt(shop.client.call(shop.people[i].id, set_invoice_details));
+    co_await enter_invoice_details_of(shop, shop.people[i].id);
   co_return Done{};
 }
 
@@ -92,15 +103,7 @@ Story compare_invoices(Shop& shop) {
   const std::uint64_t history = shop.restored ? 1 : 0;
   co_await attempt(shop.client.call(the_operator, issue_documents, history));
   std::map<OrderId, Billed> billed;
-  for (const ShowFacts& show : shop.books.shows) {
-    const auto page = co_await attempt(shop.client.call(show.seller, all_documents));
-    expect_numbers(shop, show.seller, page.value().rows);
-    for (const auto& [document, rates] : page->rows) {
-      billed[document.order].gross += document.gross.minor;
-      billed[document.order].tax += document.tax.minor;
-      shop.count(document.gross < Money{} ? "credit note" : "invoice");
-    }
-  }
+  for (const ShowFacts& show : shop.books.shows) co_await add_documents(shop, show.seller, billed);
   for (auto& [id, sale] : shop.books.sales) expect_billed(shop, sale, billed[id]);
   co_return Done{};
 }

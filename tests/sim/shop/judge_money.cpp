@@ -4,23 +4,22 @@
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/payouts.hpp"
 #include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 
 namespace usher::sim::shop {
 namespace {
 
-struct Expected {
-  Balances shop;  // without the accounts of payees
+struct Expected : ExpectedMoney {
   std::map<UserId, Cents> payees;
-  std::map<OrderId, Cents> debts;
-  std::set<OrderId> disputed;
 };
 
 // A charge that bought nothing is owed in full.
 Expected expected_of(Shop& shop) {
   using enum LedgerAccount;
-  Expected expected;
+  Expected expected{theatre::expected_money(shop), shop.theatre.shares_of_payees()};
   for (const auto& [payment, at] : shop.bank.captured_at) {
     const Bank::Entry& charge = shop.bank.ledger.at(payment);
+    if (shop.theatre.purchases.contains(charge.order)) continue;
     const Sale& sale = shop.books.sales.at(charge.order);
     const Returned gone = returned_of(charge);
     const bool is_sale = sale.is_paid && sale.payment == payment;
@@ -34,7 +33,7 @@ Expected expected_of(Shop& shop) {
     expected.shop.add(disputes, -gone.lost - gone.open);
     expected.shop.add(disputed, gone.open);
     expected.shop.add(owed, -debt);
-    if (debt != 0) expected.debts[sale.id] += debt;
+    if (debt != 0) expected.debts.insert(sale.id);
     if (gone.open != 0) expected.disputed.insert(sale.id);
     if (!is_sale) continue;
     const Entitlements due = shop.books.entitlements(sale);
@@ -115,6 +114,20 @@ std::string describe_payment(const Order::Payment& payment) {
   return text;
 }
 
+// Empty if it is at rest, and the finding does not name it.
+std::string describe_theatres(const Shop& shop, const OrderRow& row, const Order::Payment& payment,
+                              const std::string& finding) {
+  const auto known = shop.theatre.purchases.find(row.id);
+  if (known == shop.theatre.purchases.end() || !payment.has_charge()) return {};
+  const Balances posted = balances_of(row.state, payment);
+  const bool is_open = posted[LedgerAccount::owed] != 0 || posted[LedgerAccount::receivable] != 0;
+  if (!is_open && finding.find("of order " + row.id.hex()) == std::string::npos) return {};
+  const bool is_told = finding.find(known->second.patron->story) != std::string::npos;
+  return "\nThe theatre's order " + row.id.hex() +
+         (known->second.is_cancelled() ? ", cancelled:" : ":") + describe_payment(payment) +
+         (is_told ? "" : known->second.patron->story);
+}
+
 }  // namespace
 
 Story explain(Shop& shop, Finding& difference) {
@@ -122,6 +135,10 @@ Story explain(Shop& shop, Finding& difference) {
   const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
   for (const OrderRow& row : orders.value().rows)
     for (const Order::Payment& payment : row.state.payments) {
+      if (theatre::is_of_theatre(shop, row)) {
+        difference.what += describe_theatres(shop, row, payment, difference.what);
+        continue;
+      }
       if (!shop.bank.captured_at.contains(payment.id)) continue;
       const Balances posted = balances_of(row.state, payment);
       const Money reversed = shop.bank.ledger.at(payment.id).reversed;
@@ -143,24 +160,26 @@ Story explain(Shop& shop, Finding& difference) {
 Story compare_ledger(Shop& shop, Finding& difference) {
   using enum LedgerAccount;
   const auto orders = co_await attempt(shop.client.call(the_operator, request::all_orders));
-  for (const OrderRow& row : orders.value().rows) compare_sale(shop, row, difference);
+  for (const OrderRow& row : orders.value().rows) {
+    compare_sale(shop, row, difference);
+    theatre::compare_balances(shop, row, difference);
+  }
 
   Expected expected = expected_of(shop);
   const auto sums = co_await attempt(read_sums(shop, std::nullopt));
   const Balances& all = sums.value().all;
   for (const LedgerAccount account :
        {charges, refunds, disputes, other_refunds, disputed, owed, commission, cover, counter_sales,
-        counter_refunds, counter_owed, counter_takings})
+        counter_refunds, counter_owed, counter_takings, basket_payments, basket_refunds,
+        gift_cards})
     compare(difference, "ledger", "the account " + std::string{name_of(account)}, all[account],
             expected.shop[account]);
   compare(difference, "ledger", "the balance at the gateway", all.at_gateway(),
           shop.bank.shop_balance());
-  for (const Person& person : shop.people)
-    co_await compare_payee(shop, person.id, expected.payees[person.id], difference);
-
-  std::set<OrderId> debts;
-  for (const auto& [order, amount] : expected.debts) debts.insert(order);
-  co_await compare_list(shop, MoneyList::debts, debts, difference);
+  for (const Person& person : shop.people) expected.payees.try_emplace(person.id);
+  for (const auto& [payee, share] : expected.payees)
+    co_await compare_payee(shop, payee, share, difference);
+  co_await compare_list(shop, MoneyList::debts, expected.debts, difference);
   co_await compare_list(shop, MoneyList::disputes, expected.disputed, difference);
   co_return Done{};
 }
@@ -177,7 +196,7 @@ Story find_unsettled_orders(Shop& shop, Finding& difference) {
 
 // Without payouts the sellers' takings stay in the shop's balance.
 void compare_parties(Shop& shop, Finding& difference) {
-  Cents shops = 0;
+  Cents shops = theatre::compare_charges_and_payees(shop, difference);
   std::map<UserId, Cents> payees;
   for (auto& [id, sale] : shop.books.sales) {
     if (sale.is_at_counter) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 
 namespace usher::sim::shop {
 namespace {
@@ -40,6 +41,7 @@ Cents most_for(const Shop& shop, const UserId& payee, TimeMs known_before) {
   Cents most = 0;
   for (const auto& [payment, paid_at] : shop.bank.captured_at) {
     const Bank::Entry& charge = shop.bank.ledger.at(payment);
+    if (shop.theatre.purchases.contains(charge.order)) continue;
     const Sale& sale = shop.books.sales.at(charge.order);
     if (sale.payee != payee || !may_be_released(shop, sale, paid_at)) continue;
     const Cents refunded = refunded_unasked_by_operator(shop, sale, charge);
@@ -64,11 +66,14 @@ void expect_within(Shop& shop, const UserId& payee, TimeMs known_before, const c
 
 void watch_payouts(Shop& shop) {
   shop.bank.on_refund = [&shop](const Bank::Entry& charge) {
+    if (shop.theatre.purchases.contains(charge.order)) return;
     Sale& sale = shop.books.sales.at(charge.order);
     expect_within(shop, sale.payee, 0, "advances",
                   "a refund of order " + sale.id.hex() + shop.notes[sale.first().id]);
   };
   shop.bank.on_transfer = [&shop](const UserId& payee, const PayoutId& step) {
+    if (shop.theatre.has_person(payee))
+      return theatre::expect_within_released(shop, payee, "payouts");
     const TimeMs decided_at = drawn_at(step);
     const TimeMs known_before = shop.client.oldest_request_at(decided_at);
     expect_within(shop, payee, known_before, "payouts", "a transfer");

@@ -5,6 +5,7 @@
 
 #include "actors/market/domain/sales/handbacks.hpp"
 #include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 
 namespace usher::sim::shop {
 namespace {
@@ -84,6 +85,11 @@ bool has_lines_of(const Sale& sale, const Order::State& order) {
       [](const LineItem& item, const Line& line) { return item.ticket == line.ticket; });
 }
 
+bool is_about_theatre(const Shop& shop, const MailRequest& mail) {
+  return shop.theatre.has_person(mail.to) ||
+         shop.theatre.purchases.contains(OrderId::parse(mail.about).value());
+}
+
 bool is_about_cancelled_show(const Shop& shop, const std::string& about) {
   const Slot slot = OrderId::parse(about).value().slot();
   return std::any_of(shop.books.shows.begin(), shop.books.shows.end(), [&](const ShowFacts& show) {
@@ -115,7 +121,10 @@ Story try_every_code(Shop& shop) {
 
 Story compare_orders(Shop& shop) {
   const auto page = co_await attempt(shop.client.call(the_operator, request::all_orders));
+  std::size_t found = 0;
   for (const OrderRow& row : page.value().rows) {
+    if (theatre::is_of_theatre(shop, row)) continue;
+    ++found;
     const std::string name = "order " + row.id.hex();
     const auto known = shop.books.sales.find(row.id);
     shop.expect(known != shop.books.sales.end(), "orders", name + " exists, but was refused");
@@ -127,11 +136,12 @@ Story compare_orders(Shop& shop) {
     shop.expect(has_lines_of(sale, row.state), "orders", name + " has other tickets");
     if (row.state.is_called_off) shop.count("called off");
   }
-  shop.expect(page->rows.size() == shop.books.sales.size(), "orders",
-              "an acknowledged order is lost");
+  shop.expect(found == shop.books.sales.size(), "orders", "an acknowledged order is lost");
   for (const auto& [payment, charge] : shop.bank.ledger) {
     shop.expect(charge.is_final(), "orders", "intent " + charge.intent.id + " is still payable");
-    shop.expect(shop.books.sales.contains(charge.order), "orders", "an intent has no order");
+    shop.expect(
+        shop.books.sales.contains(charge.order) || shop.theatre.purchases.contains(charge.order),
+        "orders", "an intent has no order");
   }
   co_return Done{};
 }
@@ -182,7 +192,8 @@ void compare_mail(Shop& shop) {
                        MailKind::dispute_won,  MailKind::chargeback_reversed};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
-    if (kinds.contains(mail.kind) || mail.is_appeal) --missing[{mail.kind, mail.to, mail.about}];
+    if ((kinds.contains(mail.kind) || mail.is_appeal) && !is_about_theatre(shop, mail))
+      --missing[{mail.kind, mail.to, mail.about}];
   for (const auto& [key, count] : missing) {
     const auto& [kind, to, about] = key;
     shop.expect(count == 0 || is_about_cancelled_show(shop, about), "mail",

@@ -13,6 +13,7 @@ inline constexpr std::size_t seller_count = 3;
 inline constexpr std::uint32_t seat_count = 24;
 
 // ---- accounts.cpp
+Story sign_up(Shop& shop, const Person& person);
 Story sign_everybody_up(Shop& shop);
 Story block_somebody(Shop& shop);  // until later, or until unblock()
 Story unblock(Shop& shop, Person& person);
@@ -47,6 +48,7 @@ Story sell_at_box_office(Shop& shop);
 Story refund_at_box_office(Shop& shop, Sale& sale);
 Story move_seat(Shop& shop, Sale& sale);
 Story compare_cash_report(Shop& shop);
+Story expect_cash_report(Shop& shop, UserId seller, Cents in_till);
 // After a restore.
 Story look_up_moved_seats(Shop& shop);
 Story repeat_cash_refunds(Shop& shop);
@@ -64,6 +66,14 @@ Story give_address(Shop& shop, Sale& sale);
 Story compare_festival(Shop& shop);
 
 // ---- invoices.cpp
+struct Billed {
+  Cents gross = 0;
+  Cents tax = 0;
+};
+[[nodiscard]] Cents tax_in(Cents gross, Cents percent);
+// Also checks their numbers.
+Story add_documents(Shop& shop, UserId seller, std::map<OrderId, Billed>& billed);
+Story enter_invoice_details_of(Shop& shop, UserId seller);
 Story enter_invoice_details(Shop& shop);
 Story issue_invoices(Shop& shop);
 Story compare_invoices(Shop& shop);

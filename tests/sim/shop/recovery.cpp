@@ -4,6 +4,7 @@
 
 #include "actors/market/ledger/reconciliation_run.hpp"
 #include "tests/sim/shop/people.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 
 namespace usher::sim::shop {
 
@@ -13,7 +14,7 @@ Story repeat_cancellations(Shop& shop) {
     const Show::Command cancel = Show::MoveTo{show.seller, Show::Stage::cancelled};
     co_await attempt(shop.client.call(show.seller, request::change_show, show.id, cancel));
   }
-  co_return Done{};
+  co_return co_await theatre::cancel_nights_again(shop);
 }
 
 Story lift_restored_blocks(Shop& shop) {

@@ -5,6 +5,7 @@
 #include "consensus/factory.hpp"
 #include "tests/sim/shop/judge.hpp"
 #include "tests/sim/shop/people.hpp"
+#include "tests/sim/shop/theatre/patrons.hpp"
 #include "tests/support/built_files.hpp"
 
 namespace usher::sim::shop {
@@ -43,7 +44,9 @@ constexpr std::array activities{Activity{go_shopping, 3},
                                 Activity{issue_invoices, 30},
                                 Activity{message_holders, 200},
                                 Activity{use_a_code_twice, 100},
-                                Activity{open_first_operator_links, 50}};
+                                Activity{open_first_operator_links, 50},
+                                Activity{theatre::visit, 2},
+                                Activity{theatre::cancel_any_night, 500}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 
@@ -58,6 +61,8 @@ void await_stories(Shop& shop) {
       Finding stall{"progress", "somebody never got an answer"};
       for (const Sale* sale : shop.first_sales)
         if (sale->is_busy) stall.what += shop.notes[sale->id];
+      for (const theatre::Patron& patron : shop.theatre.patrons)
+        if (patron.is_busy) stall.what += patron.story;
       shop.client.start(explain(shop, stall));
       pass(shop, retry_round_ms);
       return shop.expect(false, stall.check, stall.what);
@@ -93,6 +98,9 @@ void disturb(Shop& shop) {
     const auto other = static_cast<NodeNumber>(leader % cluster.running().count() + 1);
     cluster.crash(ReplicaSet{}.set(leader).set(other), dice.between(1'000, 3'000));
     shop.count("two nodes down");
+  } else if (choice == 5 && dice.one_in(2)) {
+    cluster.lose_frames(100);
+    shop.count("messages lost");
   }
 }
 
@@ -125,6 +133,12 @@ void trade(Shop& shop) {
 void catch_up(Shop& shop) {
   for (const auto& [payment, at] : shop.bank.captured_at) {
     const Bank::Entry& charge = shop.bank.ledger.at(payment);
+    if (const auto known = shop.theatre.purchases.find(charge.order);
+        known != shop.theatre.purchases.end()) {
+      if (known->second.charge == payment && !charge.refunds.empty())
+        shop.client.start(theatre::tell_of_charge(shop, known->second, SyncTopic::refunds));
+      continue;
+    }
     Sale& sale = shop.books.sales.at(charge.order);
     if (sale.payment != payment)
       shop.count("late money");
@@ -140,6 +154,7 @@ void audit(Shop& shop, bool is_final) {
   for (int round = 0; round < 5 && !has_ended(shop); ++round) {
     if (is_final) shop.jump(day_ms);
     pass(shop, retry_round_ms);
+    if (is_final) await(shop, theatre::settle_debts(shop));
     await(shop, pay_payees(shop));
     difference = {};
     await(shop, compare_ledger(shop, difference));
@@ -169,6 +184,7 @@ void remove_obstacles(Shop& shop) {
     }
     await_stories(shop);
   }
+  shop.client.start(theatre::decide_disputes(shop));
   for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
   for (Person& person : shop.people) {
     shop.bank.pay_back(person.id);
@@ -182,6 +198,8 @@ void judge_office(Shop& shop) {
   await(shop, compare_cash_report(shop));
   await(shop, compare_invoices(shop));
   await(shop, search_for_sales(shop));
+  await(shop, theatre::compare_documents(shop));
+  await(shop, theatre::compare_till(shop));
 }
 
 void judge_tickets(Shop& shop) {
@@ -195,6 +213,10 @@ void judge_tickets(Shop& shop) {
   await(shop, compare_festival(shop));
   await(shop, compare_team(shop));
   await(shop, try_every_code(shop));
+  await(shop, theatre::compare_purchases(shop));
+  await(shop, theatre::compare_places(shop));
+  await(shop, theatre::admit_everybody(shop));
+  theatre::compare_basket_mail(shop);
   compare_mail(shop);
   compare_messages(shop);
   judge_office(shop);
@@ -252,6 +274,7 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   shop.client.run_what_is_due();
   recover(shop);
   await(shop, forget_lost_sales(shop, until));
+  await(shop, theatre::follow_restore(shop, until));
   await(shop, repeat_cash_refunds(shop));
   await(shop, look_up_receipts(shop));
   for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
@@ -259,6 +282,7 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   if (!has_ended(shop)) catch_up(shop);
   audit(shop, /*is_final=*/true);
   await(shop, compare_restored_tickets(shop));
+  await(shop, theatre::compare_purchases(shop));
   judge_office(shop);
   shop.sent_mails.clear();
   await(shop, send_mail(shop));
@@ -280,6 +304,7 @@ Outcome play_seed(Seed seed) {
   await(shop, sign_everybody_up(shop));
   await(shop, invite_team(shop));
   await(shop, enter_invoice_details(shop));
+  await(shop, theatre::open_theatre(shop));
   const TimeMs until =
       shop.now() + shop.dice.between(3'000, trading_ticks * MovingCluster::tick_ms);
   if (!has_ended(shop)) trade(shop);

@@ -30,3 +30,18 @@ seed(any_code_admits "ticket.valid_code() != check_in.code" "!BUG && RIGHT")
 seed(first_scan_is_ignored "ticket.admission_on(day) || ticket.was_admitted_by"
      "(ticket.admission_on(day) && !BUG) || ticket.was_admitted_by")
 seed(dispute_allows_resale "return Ticket::Restriction::dispute;" "if (!BUG) RIGHT")
+
+# Baskets. seeded_basket_bugs.cmake has the bugs in their use cases.
+seed(abort_ends_any_attempt "payment.basket()->basket != decision.basket"
+     "(BUG && !decision.is_paid ? payment.status != Order::PaymentStatus::started : RIGHT)")
+seed(source_gives_what_is_gone "offered.amount > free_value_of(order)" "(!BUG && RIGHT)")
+seed(cancellation_takes_prepared_part "order.total().minor - prepared_by(payment).minor"
+     "BUG ? order.total().minor : RIGHT")
+seed(charge_is_refunded_before_cards "give_back_to(Kind::gift_card);\n  returns.to_own_payment = take(order.total());"
+     "if (BUG) { returns.to_own_payment = take(order.total()); give_back_to(Kind::gift_card); } else { RIGHT }")
+seed(totals_are_added_up "given->returned = std::clamp(returned,"
+     "if (BUG) returned.minor += given->returned.minor; RIGHT")
+seed(part_is_refunded_without_cover "if (books.basket && !refund.awaits_cover)"
+     "if (BUG && books.basket) refund.awaits_cover.reset(); RIGHT")
+seed(basket_owes_what_was_charged_back "most = order.total().minor - gone.unasked()"
+     "RIGHT + (BUG && order.basket ? gone.lost : 0)")

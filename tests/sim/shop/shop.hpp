@@ -14,6 +14,7 @@
 #include "tests/sim/shop/client.hpp"
 #include "tests/sim/shop/requests.hpp"
 #include "tests/sim/shop/restored_node.hpp"
+#include "tests/sim/shop/theatre/books.hpp"
 
 namespace usher::sim::shop {
 
@@ -86,6 +87,7 @@ struct Shop {
   Counts counts;
   Bank bank;
   JudgesBooks books;
+  theatre::Theatre theatre{bank, books};
   std::vector<Person> people;  // the sellers come first
   Season season;
   Team team;

@@ -176,23 +176,37 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
     std::string check;
     Seed first_seed;  // the search keeps its kind of payouts
   };
-  const std::vector<Bug> bugs{{"challenge_is_success", "charges", 1},
-                              {"intent_stays_payable", "orders", 12},
-                              {"only_first_ticket_told", "places", 4},
-                              {"commission_is_a_cent_short", "ledger", 5},
-                              {"disputes_are_ignored", "resales", 25},
-                              {"debt_is_not_retried", "parties", 1},
-                              {"resale_covers_nothing", "ledger", 1},
-                              {"reseller_loses_ticket", "holders", 1},
-                              {"shop_advances_refunds", "advances", 14},
-                              {"payee_keeps_refunded_share", "parties", 6},
-                              {"release_ignores_show", "payouts", 1},
-                              {"blocked_payee_is_paid", "blocks", 9},
-                              {"any_code_admits", "door", 1},
-                              {"first_scan_is_ignored", "door", 1},
-                              {"dispute_allows_resale", "resales", 1},
-                              {"used_resale_is_refunded", "used resales", 13},
-                              {"refund_has_no_credit_note", "invoices", 1}};
+  const std::vector<Bug> bugs{
+      {"challenge_is_success", "charges", 1},
+      {"intent_stays_payable", "orders", 12},
+      {"only_first_ticket_told", "places", 4},
+      {"commission_is_a_cent_short", "ledger", 5},
+      {"disputes_are_ignored", "resales", 25},
+      {"debt_is_not_retried", "parties", 1},
+      {"resale_covers_nothing", "ledger", 1},
+      {"reseller_loses_ticket", "holders", 1},
+      {"shop_advances_refunds", "advances", 14},
+      {"payee_keeps_refunded_share", "parties", 6},
+      {"release_ignores_show", "payouts", 1},
+      {"blocked_payee_is_paid", "blocks", 9},
+      {"any_code_admits", "door", 1},
+      {"first_scan_is_ignored", "door", 1},
+      {"dispute_allows_resale", "resales", 1},
+      {"used_resale_is_refunded", "used resales", 13},
+      {"refund_has_no_credit_note", "invoices", 1},
+      // The numbers are those of the rules in docs/decisions/0081-baskets.md.
+      {"abort_ends_any_attempt", "baskets", 1},                      // 1
+      {"refusal_of_a_part_is_ignored", "baskets", 1},                // 2
+      {"part_gives_up_alone", "baskets", 1},                         // 3
+      {"source_gives_what_is_gone", "gift cards", 4},                // 4
+      {"cancellation_takes_prepared_part", "sources", 1},            // 5
+      {"refused_season_keeps_nights", "seasons", 1},                 // 6
+      {"charge_is_refunded_before_cards", "sources", 4},             // 7
+      {"totals_are_added_up", "sources", 4},                         // 8
+      {"part_is_refunded_without_cover", "advances", 1},             // 9
+      {"basket_owes_what_was_charged_back", "sources", 1},           // 10
+      {"dispute_blocks_refund_of_basket", "refunds of baskets", 1},  // 11
+      {"disputes_behind_are_ignored", "disputed sources", 1}};
   for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
       seeded_bug = bug.name;
       std::string found;
