@@ -83,8 +83,7 @@ function Seats({ season, path }: { season: Season; path: string }): ReactNode {
     () => applyUpdate(new Uint8Array(), { free: season.freeSeats }),
     [season.freeSeats],
   );
-  const offers = useMemo(() => night && offersOf(season.prices, night), [season.prices, night]);
-  if (!night || !offers || nights.length < reads.length) {
+  if (!night || nights.length < reads.length) {
     const failed = reads.find(({ failureReason }) => failureReason);
     return failed ? (
       <LoadFailure error={failed.failureReason} retry={() => void failed.refetch()} />
@@ -92,6 +91,7 @@ function Seats({ season, path }: { season: Season; path: string }): ReactNode {
       <TicketSkeletons count={1} />
     );
   }
+  const offers = offersOf(season.prices, night);
   const asked = new Map(
     nights.flatMap(({ questions = [] }) => questions).map((each) => [each.id, each]),
   );
