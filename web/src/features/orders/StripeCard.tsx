@@ -53,7 +53,7 @@ export function StripeCard({ publishableKey, usesIntents, total, onReady }: Prop
   };
   return (
     <div>
-      <div ref={target} className={css.stripe} aria-label={t`Card`} hidden={state === 'failed'} />
+      <div ref={target} className={css.stripe} role="group" aria-label={t`Card`} hidden={state === 'failed'} />
       {state === 'loading' && <p className="soft">{t`Loading Stripe’s card form`}</p>}
       {state === 'failed' && (
         <Notice tone="bad" actions={<Button onClick={again}>{t`Try again`}</Button>}>
