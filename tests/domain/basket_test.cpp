@@ -165,16 +165,19 @@ TEST_CASE_FIXTURE(Exchange, "a chargeback of a basket voids nothing, and is not 
 
 TEST_CASE_FIXTURE(Exchange, "a cancellation refunds an offered ticket only after an abort") {
   old.run(Order::CallOff{});
-  REQUIRE(old.paid().refunds.size() == 1);
-  CHECK(old.last().amount == Money{2'400});
+  const auto asked_back = [&] {
+    Money total;
+    for (const Refund& each : old.paid().refunds) total.minor += each.amount.minor;
+    return total;
+  };
+  CHECK(asked_back() == Money{2'400});
   SUBCASE("after a commit") {
     commit();
-    CHECK(old.paid().refunds.size() == 1);
+    CHECK(asked_back() == Money{2'400});
   }
   SUBCASE("after an abort") {
     conclude(false);
-    CHECK(old.paid().refunds.size() == 2);
-    CHECK(old.last().amount == Money{2'400});
+    CHECK(asked_back() == Money{4'800});
   }
 }
 

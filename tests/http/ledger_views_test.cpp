@@ -67,9 +67,11 @@ TEST_CASE("a statement has the month's postings and the balance at its end") {
   CHECK(statements.at("live") == Json::parse(R"([
     {"month": "2027-12", "count": 1, "sales": 100, "fees": 5, "refunds": 0, "disputes": 0,
      "owed": 0, "covered": 0, "boxOffice": 0, "net": 95, "paid": 0,
+     "giftCards": 0, "fromBoxOffice": 0,
      "closing": {"held": 95, "due": 0, "paid": 0, "debt": 0}},
     {"month": "2028-01", "count": 0, "sales": 0, "fees": -5, "refunds": 0, "disputes": 100,
      "owed": 0, "covered": 0, "boxOffice": 0, "net": -95, "paid": 95,
+     "giftCards": 0, "fromBoxOffice": 0,
      "closing": {"held": 0, "due": 0, "paid": 95, "debt": 95}}])"));
   CHECK(statements.at("test").at(0).at("sales") == 7);
   http::SellerTotals totals;

@@ -42,7 +42,16 @@ void check_documents(std::set<std::string>& read) {
 
 void check_halls(std::set<std::string>& read) {
   const Venue::State venue{{{HallId{order.bytes()}, "Barn", 80, ShopFileId{order.bytes()}}},
-                           {"https://theatre.example"}};
+                           {"https://theatre.example"},
+                           {{SeasonId{order.bytes()},
+                             "Summer",
+                             "Two plays",
+                             true,
+                             {ShowId{order.bytes()}},
+                             {{"Stalls", {9'000}}},
+                             7}},
+                           true,
+                           true};
   check_golden_event<Venue>(folder, "venue_changed", Venue::Changed{venue}, read);
   check_golden_state<Venue>(folder, "venue", venue, read);
   const Show::Lineage lineage{"root", 90};

@@ -41,14 +41,14 @@ struct FeedEntry {
 // Only records that need cluster version 13 are published. An older node, which has no subject for
 // them, therefore never has to deliver one, and the history of an earlier release gains no events.
 [[nodiscard]] inline bool is_published(const Order::RefundChanged& changed) {
-  return changed.entry && changed.entry->source.value().has_tickets();
+  return changed.entry && (!changed.entry->source || changed.entry->source->has_tickets());
 }
 // Of a basket or a gift card, only disputes are published.
 [[nodiscard]] inline bool is_published(const Order::Placed& placed) {
   return !placed.basket && !placed.gift_card;
 }
 [[nodiscard]] inline bool is_published(const Order::Paid& paid) {
-  return !paid.entry || paid.entry->source.value().has_tickets();
+  return !paid.entry || !paid.entry->source || paid.entry->source->has_tickets();
 }
 [[nodiscard]] inline bool is_published(const OrderId& id, const Order::Cancelled& cancelled) {
   return cancelled.ticket.bytes() != id.bytes();
