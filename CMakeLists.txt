@@ -21,15 +21,13 @@ option(USHER_FUZZ "libFuzzer targets (needs clang)" OFF)
 option(USHER_UNITY "a release is compiled several files at a time" ON)
 option(USHER_TESTS "tests" ${PROJECT_IS_TOP_LEVEL})
 option(USHER_BENCH "benchmarks, loader and lab" ${PROJECT_IS_TOP_LEVEL})
+option(USHER_WORKBOOK "only the races of docs/lab/workbook.md, without the server's libraries" OFF)
 
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
 endif()
 
-include(cmake/dependencies.cmake)
-include(cmake/shop_dependencies.cmake)
-include(cmake/raft.cmake)
 include(cmake/unity.cmake)
 include(cmake/layers.cmake)
 
@@ -52,6 +50,16 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
                          $<$<CONFIG:Release>:-Wno-restrict>)
 endif()
 include(cmake/sanitizers.cmake)
+
+if(USHER_WORKBOOK)
+  include(cmake/testing.cmake)
+  add_subdirectory(tests/explore)
+  return()
+endif()
+
+include(cmake/dependencies.cmake)
+include(cmake/shop_dependencies.cmake)
+include(cmake/raft.cmake)
 
 usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)

@@ -7,10 +7,16 @@ sim() {
   exec build/release/tests/sim/usher-sim "$@"
 }
 
+# The small program goes first, so that neither a race nor a typing mistake builds the server.
 explore() {
+  local status=0 node_is_missing=3
+  [[ " $*" = *" --out"* ]] || set -- --out "$PWD/build/explore" "$@"
+  need workbook
+  build workbook >&2
+  (exec_there "$PWD/build/workbook/tests/explore/usher-workbook" "$@") || status=$?
+  [ "$status" = "$node_is_missing" ] || exit "$status"
   need build
   build release --target usher-explore >&2
-  [[ " $*" = *" --out"* ]] || set -- --out "$PWD/build/explore" "$@"
   exec_there "$PWD/build/release/tests/explore/usher-explore" "$@"
 }
 

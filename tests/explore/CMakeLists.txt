@@ -1,6 +1,6 @@
 # Schedules of the simulated node, and of races (docs/lab/explore.md, docs/lab/workbook.md).
 add_library(usher_explore STATIC diagram.cpp schedule.cpp script_file.cpp shrink.cpp subject.cpp)
-target_link_libraries(usher_explore PUBLIC usher_flags dep_expected)
+target_link_libraries(usher_explore PUBLIC usher_flags)
 usher_one_unit(usher_explore)
 usher_optimise(-O1 usher_explore)
 
@@ -15,13 +15,23 @@ add_library(usher_races OBJECT stage.cpp ${races})
 target_link_libraries(usher_races PUBLIC usher_explore)
 usher_one_unit(usher_races)
 
-add_executable(usher-explore slot/crowd.cpp slot/hall.cpp slot/mutations.cpp slot/sale.cpp node.cpp
-               main.cpp)
-target_link_libraries(usher-explore PRIVATE usher_races usher_simulation dep_cli)
-usher_one_unit(usher-explore APART main.cpp)
+# The command line of both programs. CLI11 and tl::expected are headers in /usr/include.
+add_library(usher_explore_main OBJECT main.cpp)
+target_link_libraries(usher_explore_main PUBLIC usher_flags)
+
+add_executable(usher-workbook without_node.cpp)
+target_link_libraries(usher-workbook PRIVATE usher_explore_main usher_races)
+if(USHER_WORKBOOK)
+  return()
+endif()
+
+add_executable(usher-explore slot/crowd.cpp slot/hall.cpp slot/mutations.cpp slot/sale.cpp node.cpp)
+target_link_libraries(usher-explore PRIVATE usher_explore_main usher_races usher_simulation)
+usher_one_unit(usher-explore)
 usher_python_test(explore_command command_test.py TIMEOUT 360 BUSY ARGS $<TARGET_FILE:usher-explore>)
+usher_python_test(explore_workbook workbook_test.py TIMEOUT 120 ARGS $<TARGET_FILE:usher-workbook>)
 # `./dev test explore` builds the targets whose names begin with the folder's.
-add_custom_target(explore_command DEPENDS usher-explore)
+add_custom_target(explore_command DEPENDS usher-explore usher-workbook)
 
 # No actor is linked: it is built in seconds.
 usher_test_program(explore_tests SOURCES explore_test.cpp LINK usher_races)

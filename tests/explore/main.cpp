@@ -1,5 +1,6 @@
 // usher-explore: searches the schedules of the simulated node, or of a race from the workbook, for
 // one that finds something; then shortens, replays and draws it (docs/lab/explore.md).
+// usher-workbook is the same program without the node.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
@@ -15,14 +16,13 @@
 #include "tests/explore/slot/mutations.hpp"
 #include "tests/explore/stage.hpp"
 #include "tests/explore/subject.hpp"
-#include "tests/sim/mutations.hpp"
 
 namespace {
 
 using namespace usher::explore;
-namespace sim = usher::sim;
 
 constexpr int exit_clean = 0, exit_found = 1, exit_usage = 2;
+constexpr int exit_node_is_missing = 3;  // ./dev then runs usher-explore
 
 struct Options {
   std::string race, schedule = "random", mutation = "none";
@@ -38,12 +38,6 @@ struct Options {
   bool is_traced = false;
 };
 
-std::optional<int> mutation_named(const std::string& name) {
-  for (int i = 0; i <= sim::node_mutation_count; ++i)
-    if (sim::name_of(static_cast<sim::Mutation>(i)) == name) return i;
-  return std::nullopt;
-}
-
 std::unique_ptr<Subject> subject_of(const Options& options) {
   if (!options.race.empty()) {
     const Race* race = find_race(options.race, options.is_right);
@@ -51,15 +45,13 @@ std::unique_ptr<Subject> subject_of(const Options& options) {
     return usher::explore::subject_of(*race);
   }
   if (options.is_slot) {
-    const auto& names = slot::mutation_names;
-    const auto* name = std::ranges::find(names, options.mutation);
-    if (name == names.end()) throw CLI::ValidationError("mutation", "see: usher-explore list");
-    return slot_subject(
-        {.steps = options.steps, .mutation = static_cast<int>(name - names.begin())});
+    auto subject = slot_subject(options.steps, options.mutation);
+    if (!subject) throw CLI::ValidationError("mutation", "see: usher-explore list");
+    return subject;
   }
-  const auto mutation = mutation_named(options.mutation);
-  if (!mutation) throw CLI::ValidationError("mutation", "see: usher-sim --list-mutations");
-  return node_subject({.steps = options.steps, .mutation = *mutation}, options.jobs);
+  auto subject = node_subject(options.steps, options.mutation, options.jobs);
+  if (!subject) throw CLI::ValidationError("mutation", "see: usher-sim --list-mutations");
+  return subject;
 }
 
 // What a file says of its subject.
@@ -243,6 +235,9 @@ int main(int argc, char** argv) {
     return explore_all(options);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? exit_clean : exit_usage;
+  } catch (const NodeIsMissing&) {
+    std::cerr << "the simulated node needs the server's code, which is in usher-explore\n";
+    return exit_node_is_missing;
   } catch (
       const std::exception& error) {  // a number in a file that is none, a folder that can't be
     std::cerr << error.what() << '\n';

@@ -16,6 +16,7 @@
 #include "tests/explore/slot/sale.hpp"
 #include "tests/sim/campaign.hpp"
 #include "tests/sim/mutations.hpp"
+#include "tests/sim/simulation.hpp"
 
 namespace usher::explore {
 namespace {
@@ -173,12 +174,20 @@ class SlotSubject final : public Subject {
 
 }  // namespace
 
-std::unique_ptr<Subject> slot_subject(sim::Plan plan) {
-  return std::make_unique<SlotSubject>(std::move(plan));
+std::unique_ptr<Subject> slot_subject(std::size_t steps, const std::string& mutation) {
+  for (std::size_t i = 0; i < slot::mutation_names.size(); ++i)
+    if (slot::mutation_names[i] == mutation)
+      return std::make_unique<SlotSubject>(
+          sim::Plan{.steps = steps, .mutation = static_cast<int>(i)});
+  return nullptr;
 }
 
-std::unique_ptr<Subject> node_subject(sim::Plan plan, unsigned processes) {
-  return std::make_unique<NodeSubject>(std::move(plan), processes);
+std::unique_ptr<Subject> node_subject(std::size_t steps, const std::string& mutation,
+                                      unsigned processes) {
+  for (int i = 0; i <= sim::node_mutation_count; ++i)
+    if (sim::name_of(static_cast<sim::Mutation>(i)) == mutation)
+      return std::make_unique<NodeSubject>(sim::Plan{.steps = steps, .mutation = i}, processes);
+  return nullptr;
 }
 
 }  // namespace usher::explore

@@ -3,8 +3,12 @@
 #pragma once
 
 #include <array>
-#include <caf/fwd.hpp>
 #include <string_view>
+
+// The workbook lists the names below on machines without CAF's headers.
+namespace caf {
+class mailbox_element;
+}
 
 namespace usher::explore::slot {
 
