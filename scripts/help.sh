@@ -50,7 +50,8 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   build [PRESET]    configure and build: dev (default), release, asan, fuzz, or tsan (the lab only)
   sim [ARGS]        run the deterministic simulation: --seeds 10000 --from 1, --list-mutations
   explore [ARGS]    search for a schedule that breaks an invariant, then shrink, replay and draw it:
-                    --schedule pct:3 --seeds 10000, --race lost_update, replay FILE, list
+                    --schedule pct:3 --seeds 10000, --race lost_update, replay FILE, list.
+                    A race builds in seconds, without the server (docs/lab/workbook.md)
   sim-consensus     simulate a Raft cluster: --seeds 10000 --from 1 --nodes 5, --help;
                     `scale` simulates 50 nodes that lose a rack
   fuzz NAME [ARGS]  fuzz one parser with libFuzzer until interrupted (or -max_total_time=SECONDS);

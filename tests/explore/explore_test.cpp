@@ -6,6 +6,7 @@
 #include <chrono>
 #include <set>
 
+#include "tests/explore/network.hpp"
 #include "tests/explore/script_file.hpp"
 #include "tests/explore/shrink.hpp"
 #include "tests/explore/stage.hpp"
@@ -58,6 +59,22 @@ std::vector<Guide::Runner> turns_of(Guide guide, std::size_t count) {
   return turns;
 }
 
+Part take_three_turns(Stage& stage) {
+  for (int i = 0; i < 3; ++i) co_await stage.turn("works");
+}
+
+Part ask_twice(Network& network) {
+  for (int i = 0; i < 2; ++i) co_await network.ask("slot", "asks", [] { return true; });
+}
+
+template <Faults Allowed>
+std::uint64_t schedules_of_two_requests() {
+  const auto set = [](Stage& stage) {
+    stage.enter("caller", ask_twice(Network::on(stage, Allowed)));
+  };
+  return search_exhaustively({"requests", "", set}, seeds_max).schedules;
+}
+
 }  // namespace
 
 TEST_CASE("a schedule is named as it is written") {
@@ -87,7 +104,7 @@ TEST_CASE("pct lets one go on until it is lowered") {
 }
 
 TEST_CASE("each race has a twin without its defect") {
-  CHECK(wrong_races().size() == 13);
+  CHECK(wrong_races().size() == 14);
   for (const Race& race : wrong_races()) CHECK(find_race(race.name, true) != nullptr);
 }
 
@@ -113,6 +130,35 @@ TEST_CASE("no schedule finds anything in the twins") {
       CAPTURE(to_string(schedule));
       CHECK_FALSE(subject_of(race)->find(schedule, 1, 10'000).has_value());
     }
+}
+
+TEST_CASE("an exhaustive search runs each interleaving once, and says if it has stopped early") {
+  const Race race{"two parts", "", [](Stage& stage) {
+                    stage.enter("A", take_three_turns(stage));
+                    stage.enter("B", take_three_turns(stage));
+                  }};
+  const Search all = search_exhaustively(race, 20);  // 3 of 6 turns are A's
+  CHECK(all.schedules == 20);
+  CHECK(all.is_complete);
+  CHECK_FALSE(search_exhaustively(race, 19).is_complete);
+}
+
+TEST_CASE("an exhaustive search tries each fault at each request, up to the limit") {
+  CHECK(schedules_of_two_requests<Faults{.at_most = 0, .crashes = true}>() == 1);
+  CHECK(schedules_of_two_requests<Faults{.at_most = 2, .crashes = true}>() == 1 + 2);
+  CHECK(schedules_of_two_requests<Faults{.at_most = 1, .lost_messages = true}>() == 1 + 2 * 2);
+  CHECK(schedules_of_two_requests<Faults{.at_most = 2, .lost_messages = true}>() == 3 * 3);
+  // A late first request arrives before or after the second one.
+  CHECK(schedules_of_two_requests<Faults{.at_most = 1, .timeouts = true}>() == 1 + 2 + 1);
+}
+
+TEST_CASE("an exhaustive search finds every race, and nothing in its twin") {
+  for (const Race& race : races()) {
+    CAPTURE(race.name);
+    const Search search = search_exhaustively(race, 1'000'000);
+    CHECK(search.is_complete == race.is_right);
+    CHECK(search.failing.has_value() != race.is_right);
+  }
 }
 
 TEST_CASE("six races or more are such that taking turns never shows them") {
@@ -221,8 +267,7 @@ TEST_CASE("how many seeds does each race need?" * doctest::skip()) {
   for (const Race& race : wrong_races()) {
     std::string row = "| `" + race.name + "` |";
     for (const auto* name : {"fifo", "random", "delay:2", "pct:2", "pct:3"}) {
-      const std::size_t tries = name == std::string{"fifo"} ? 1 : 20;  // it is always the same
-      const Seed median = seeds_needed(race, *parse_schedule(name), tries);
+      const Seed median = seeds_needed(race, *parse_schedule(name), 20);
       row += median > seeds_max ? " never |" : " " + std::to_string(median) + " |";
     }
     MESSAGE(row);

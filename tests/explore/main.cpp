@@ -23,10 +23,11 @@ using namespace usher::explore;
 
 constexpr int exit_clean = 0, exit_found = 1, exit_usage = 2;
 constexpr int exit_node_is_missing = 3;  // ./dev then runs usher-explore
+constexpr std::uint64_t schedules_max = 1'000'000;
 
 struct Options {
   std::string race, schedule = "random", mutation = "none";
-  bool is_right = false, is_slot = false;
+  bool is_right = false, is_slot = false, is_exhaustive = false;
   std::uint64_t seeds = 1'000, from = 1;
   std::size_t steps = 600;
   unsigned jobs = std::max(1u, std::thread::hardware_concurrency());
@@ -38,15 +39,17 @@ struct Options {
   bool is_traced = false;
 };
 
+const Race& race_of(const Options& options) {
+  const Race* race = find_race(options.race, options.is_right);
+  if (race == nullptr) throw CLI::ValidationError("race", "see: ./dev explore list");
+  return *race;
+}
+
 std::unique_ptr<Subject> subject_of(const Options& options) {
-  if (!options.race.empty()) {
-    const Race* race = find_race(options.race, options.is_right);
-    if (race == nullptr) throw CLI::ValidationError("race", "see: usher-explore list");
-    return usher::explore::subject_of(*race);
-  }
+  if (!options.race.empty()) return usher::explore::subject_of(race_of(options));
   if (options.is_slot) {
     auto subject = slot_subject(options.steps, options.mutation);
-    if (!subject) throw CLI::ValidationError("mutation", "see: usher-explore list");
+    if (!subject) throw CLI::ValidationError("mutation", "see: ./dev explore list");
     return subject;
   }
   auto subject = node_subject(options.steps, options.mutation, options.jobs);
@@ -94,7 +97,38 @@ void draw(const Subject& subject, Run run, const std::string& title, const std::
   static_cast<void>(subject.run(run));
 }
 
-int explore_all(const Options& options) {
+// `name`: of the files, without a suffix.
+int shorten_and_save(const Options& options, const Subject& subject, Seed seed, const Seen& found,
+                     const std::string& name) {
+  const std::string kind = kind_of_finding(found.finding);
+  const auto still_fails = [&](const Script& script) {
+    return kind_of_finding(subject.run({.seed = seed, .script = &script}).finding) == kind;
+  };
+  const auto shrunk =
+      shrink(found.script, still_fails,
+             std::chrono::milliseconds(static_cast<std::int64_t>(options.shrink_seconds * 1'000)));
+  const Run again{.seed = seed, .script = &shrunk.script};
+  const Seen shorter = subject.run(again);
+  std::cout << "shortened from " << steps_of(found.script) << " steps to "
+            << steps_of(shrunk.script) << ", and from " << turns_of_others(found.script)
+            << " turns out of order to " << turns_of_others(shrunk.script) << " (" << shrunk.runs
+            << " runs" << (shrunk.is_minimal ? ")\n" : "; the time was up)\n");
+
+  ScriptFile file{subject.header(), shrunk.script};
+  file.header["seed"] = std::to_string(seed);
+  file.header["finding"] = shorter.finding;
+  file.header["hash"] = std::to_string(shorter.hash);
+  std::filesystem::create_directories(options.out);
+  const auto path = (options.out / (name + ".schedule")).string();
+  const auto picture = (options.out / (name + ".svg")).string();
+  if (!write_file(path, to_text(file))) return exit_usage;
+  draw(subject, again, name + ": " + shorter.finding, picture, {});
+  std::cout << "schedule: " << path << "\npicture:  " << picture
+            << "\nreplay it: ./dev explore replay " << path << " --trace\n";
+  return exit_found;
+}
+
+int explore_seeds(const Options& options) {
   const auto schedule = parse_schedule(options.schedule);
   if (!schedule) throw CLI::ValidationError("schedule", "random, fifo, pct:DEPTH or delay:DEPTH");
   const auto subject = subject_of(options);
@@ -115,36 +149,28 @@ int explore_all(const Options& options) {
     std::cerr << "but not when it was run again: please report this\n";
     return exit_usage;
   }
-
-  const std::string kind = kind_of_finding(found.finding);
-  const auto still_fails = [&](const Script& script) {
-    return kind_of_finding(subject->run({.seed = *seed, .script = &script}).finding) == kind;
-  };
-  const auto shrunk =
-      shrink(found.script, still_fails,
-             std::chrono::milliseconds(static_cast<std::int64_t>(options.shrink_seconds * 1'000)));
-  const Run again{.seed = *seed, .script = &shrunk.script};
-  const Seen shorter = subject->run(again);
-  std::cout << "shortened from " << steps_of(found.script) << " steps to "
-            << steps_of(shrunk.script) << ", and from " << turns_of_others(found.script)
-            << " turns out of order to " << turns_of_others(shrunk.script) << " (" << shrunk.runs
-            << " runs" << (shrunk.is_minimal ? ")\n" : "; the time was up)\n");
-
-  ScriptFile file{subject->header(), shrunk.script};
-  file.header["seed"] = std::to_string(*seed);
-  file.header["finding"] = shorter.finding;
-  file.header["hash"] = std::to_string(shorter.hash);
   const std::string simulated = options.is_slot ? "slot-" + options.mutation : "node";
   const std::string name =
       (options.race.empty() ? simulated : options.race) + "-" + std::to_string(*seed);
-  std::filesystem::create_directories(options.out);
-  const auto path = (options.out / (name + ".schedule")).string();
-  const auto picture = (options.out / (name + ".svg")).string();
-  if (!write_file(path, to_text(file))) return exit_usage;
-  draw(*subject, again, name + ": " + shorter.finding, picture, {});
-  std::cout << "schedule: " << path << "\npicture:  " << picture
-            << "\nreplay it: ./dev explore replay " << path << " --trace\n";
-  return exit_found;
+  return shorten_and_save(options, *subject, *seed, found, name);
+}
+
+int explore_exhaustively(const Options& options) {
+  const Search search = search_exhaustively(race_of(options), schedules_max);
+  if (search.is_complete) {
+    std::cout << "all " << search.schedules << " schedules: nothing found\n";
+    return exit_clean;
+  }
+  if (!search.failing) {
+    std::cerr << "nothing found in the first " << search.schedules
+              << " schedules, but there are more: shorten the race, or search with --seeds\n";
+    return exit_usage;
+  }
+  const auto subject = subject_of(options);
+  const Run run{.script = &*search.failing};
+  const Seen found = subject->run(run);
+  std::cout << "schedule " << search.schedules << " fails:\n  " << found.finding << "\n";
+  return shorten_and_save(options, *subject, run.seed, found, options.race + "-exhaustive");
 }
 
 int replay(const Options& options) {
@@ -210,6 +236,9 @@ int main(int argc, char** argv) {
   app.add_option("--from", options.from, "the first")
       ->check(CLI::Range(0L, 1'000'000'000'000L))
       ->capture_default_str();
+  app.add_flag("--exhaustive", options.is_exhaustive, "run every schedule of the race")
+      ->needs("--race")
+      ->excludes("--schedule", "--seeds", "--from");
   app.add_option("--steps", options.steps, "of the node, before its end")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
@@ -232,7 +261,7 @@ int main(int argc, char** argv) {
     app.parse(argc, argv);
     if (*replaying) return replay(options);
     if (*listing) return list();
-    return explore_all(options);
+    return options.is_exhaustive ? explore_exhaustively(options) : explore_seeds(options);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? exit_clean : exit_usage;
   } catch (const NodeIsMissing&) {

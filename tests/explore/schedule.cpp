@@ -89,13 +89,20 @@ bool Guide::next_step() {
 test::Dice Guide::dice_of_step() const { return test::Dice{mixed(seed_, number_)}; }
 
 std::size_t Guide::pick(std::span<const Runner> ready) {
-  std::size_t place = 0;
-  if (script_ == nullptr)
-    place = draw(ready);
-  else if (repeated_ != nullptr && turn_ < repeated_->turns.size())
-    place = repeated_->turns[turn_++] % ready.size();
+  const std::size_t place = script_ == nullptr ? draw(ready) : repeat(ready.size());
   write(static_cast<std::uint32_t>(place));
   return place;
+}
+
+bool Guide::one_in(std::size_t count) {
+  const bool is_true = script_ == nullptr ? dice_.one_in(count) : repeat(2) == 1;
+  write(is_true ? 1 : 0);
+  return is_true;
+}
+
+std::size_t Guide::repeat(std::size_t options) {
+  if (repeated_ == nullptr || turn_ >= repeated_->turns.size()) return 0;
+  return repeated_->turns[turn_++] % options;
 }
 
 std::size_t Guide::draw(std::span<const Runner> ready) {

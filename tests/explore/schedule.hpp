@@ -74,8 +74,11 @@ class Guide {
   [[nodiscard]] test::Dice dice_of_step() const;
   // The place of the one who has the turn, below ready.size(), which is not 0.
   std::size_t pick(std::span<const Runner> ready);
+  // A choice that the seed makes, whatever the policy. A script has it as a turn: 1 for true.
+  bool one_in(std::size_t count);
 
  private:
+  std::size_t repeat(std::size_t options);
   std::size_t draw(std::span<const Runner> ready);
   std::size_t oldest(std::span<const Runner> ready, bool is_delayed);
   std::size_t most_urgent(std::span<const Runner> ready, bool is_lowered);

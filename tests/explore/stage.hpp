@@ -8,15 +8,16 @@
 #include <exception>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "tests/explore/diagram.hpp"
+#include "tests/explore/schedule.hpp"
 
 namespace usher::explore {
 
-class Guide;
 class Subject;
 
 class Part {
@@ -45,7 +46,8 @@ class Part {
 
 class Stage {
  public:
-  Stage() = default;
+  Stage();
+  ~Stage();
   Stage(const Stage&) = delete;
   Stage& operator=(const Stage&) = delete;
 
@@ -58,9 +60,9 @@ class Stage {
     shared_.push_back(kept);
     return *kept;
   }
-  void enter(std::string name, Part part) {
-    players_.push_back({std::move(name), std::move(part), {}, {}, {}});
-  }
+  void enter(std::string name, Part part);
+  // A part that may still be waiting at the end, such as a timer that is no longer needed.
+  void enter_in_background(std::string name, Part part);
   // Asked when all parts have come to their end; says what is wrong, or nothing.
   void at_the_end(std::function<std::string()> check) { check_ = std::move(check); }
 
@@ -78,11 +80,21 @@ class Stage {
     if (finding_.empty()) finding_ = std::move(what);
   }
 
+  // ---- for the network (tests/explore/network.hpp), about the part whose turn it is
+
+  [[nodiscard]] bool has_fault();  // the schedule chooses
+  [[nodiscard]] bool is_in_background() const { return players_[current_].is_in_background; }
+  // Its next turn ends it, and runs none of its code.
+  void crash();
+  void touch(const char* touched) { story_.back().touched = touched; }
+
   // ---- for who watches
 
   void play(Guide& guide);
   [[nodiscard]] const std::string& finding() const { return finding_; }
   [[nodiscard]] const Story& story() const { return story_; }
+  // For each choice of the run, how many options it had.
+  [[nodiscard]] const std::vector<std::size_t>& options() const { return options_; }
 
  private:
   struct Player {
@@ -90,6 +102,8 @@ class Stage {
     Part part;
     std::function<bool()> condition;  // none: can go on
     std::string what, touched;
+    bool is_in_background = false, is_crashing = false, has_crashed = false;
+    [[nodiscard]] bool has_ended() const { return has_crashed || part.is_done(); }
   };
   [[nodiscard]] std::vector<std::uint64_t> ready() const;
   void take_turn(std::size_t player);
@@ -98,6 +112,8 @@ class Stage {
   std::vector<std::shared_ptr<void>> shared_;  // outlives the parts
   std::vector<Player> players_;
   std::size_t current_ = 0;
+  Guide* guide_ = nullptr;  // during play()
+  std::vector<std::size_t> options_;
   std::function<std::string()> check_;
   std::string finding_;
   Story story_;
@@ -119,5 +135,13 @@ struct RaceRegistration {
 };
 
 [[nodiscard]] std::unique_ptr<Subject> subject_of(const Race& race);
+
+struct Search {
+  std::uint64_t schedules = 0;  // that were run
+  bool is_complete = false;     // there is no other, and none has failed
+  std::optional<Script> failing{};
+};
+// Runs every order of turns with every choice of faults, depth first, until one fails.
+[[nodiscard]] Search search_exhaustively(const Race& race, std::uint64_t schedules_max);
 
 }  // namespace usher::explore

@@ -68,6 +68,43 @@ class WorkbookTest(unittest.TestCase):
         self.assertEqual([unit["file"] for unit in units if "/tests/explore/" not in unit["file"]],
                          [])
 
+    def test_each_kind_of_fault_breaks_the_exchange_on_its_own(self) -> None:
+        missing = {("the request is lost", "neither"), ("the answer is lost", "both"),
+                   ("timeout", "both"), ("timeout", "neither"), ("crashes", "neither")}
+        seed = 0
+        while missing and seed < 2_000:
+            # Shortening may turn one kind of fault into another.
+            found = self.call(FOUND, PROGRAM, "--race", "exchange", "--from", str(seed + 1),
+                              "--shrink", "0")
+            seed = int(found.split()[1])
+            trace = self.call(FOUND, PROGRAM, "replay", self.saved_schedule(found), "--trace")
+            self.assertIn("1 of 1 runs were as the file says", trace)
+            faults = re.findall(r"the \w+ is lost|timeout|crashes", trace)
+            self.assertTrue(faults, trace)
+            if len(faults) == 1:
+                missing.discard((faults[0], found.splitlines()[1].split()[0]))
+        self.assertEqual(missing, set())
+
+    def test_an_exhaustive_search_saves_a_schedule_that_fails_again(self) -> None:
+        found = self.explore(FOUND, "--race", "exchange", "--exhaustive")
+        replayed = self.explore(FOUND, "replay", self.saved_schedule(found))
+        self.assertIn("both tickets are valid\n1 of 1 runs were as the file says", replayed)
+
+    def test_an_exhaustive_search_needs_a_race_and_takes_no_policy(self) -> None:
+        self.explore(USAGE, "--exhaustive")
+        self.explore(USAGE, "--race", "exchange", "--exhaustive", "--schedule", "fifo")
+
+    def test_the_solution_of_the_exchange_passes_all_schedules(self) -> None:
+        output = self.explore(CLEAN, "--race", "exchange", "--right", "--exhaustive")
+        [count] = re.findall(r"all (\d+) schedules: nothing found", output)
+        self.assertIn(f"all {int(count):,} schedules",
+                      (ROOT / "docs/lab/workbook_solutions.md").read_text())
+
+    def test_the_solution_exchanges_the_tickets_if_nothing_interferes(self) -> None:
+        schedule = self.folder / "quiet.schedule"
+        schedule.write_text("usher schedule 1\nrace = exchange\nversion = right\nseed = 1\n1:\n")
+        self.assertIn("pays the basket: yes", self.explore(CLEAN, "replay", schedule, "--trace"))
+
 
 if __name__ == "__main__":
     unittest.main()
