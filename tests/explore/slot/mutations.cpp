@@ -1,6 +1,7 @@
 #include "tests/explore/slot/mutations.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/entities/locks.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/sim/taps.hpp"
