@@ -5097,6 +5097,7 @@ paths:
       tags: [seasons]
       operationId: getOffers
       summary: A seller's seasons that are on sale, and whether it sells gift cards.
+      description: In a cluster, the answer may be a second old.
       security: [{}]
       parameters:
         - {$ref: '#/components/parameters/Id'}

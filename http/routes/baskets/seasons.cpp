@@ -7,6 +7,7 @@
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/venues/venue_service.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
@@ -30,39 +31,68 @@ namespace usher::http {
 namespace season_routes {
 namespace {
 
-void write_seasons(JsonWriter& json, const Context& context, const UserId& seller,
+void write_seasons(JsonWriter& json, const Currency& currency, const UserId& seller,
                    const std::vector<Season>& seasons) {
   json.array(seasons, [&](JsonWriter& out, const Season& season) {
-    write_season(out, seller, season, context.options.currency());
+    write_season(out, seller, season, currency);
   });
 }
 
-// GET /api/sellers/:id/offers  ->  200 | 503
-Reply get_offers(Context& context, const Request& request) {
-  const UserId seller{std::string{request.path_param("id")}};
-  auto venue = co_await context.market.venues.get(seller, context.deadline());
+// Each visitor of a show's page asks for these, so a node of a cluster shares one read.
+struct Offers {
+  static constexpr DurationMs age_ms_max = 1'000;
+  static constexpr std::size_t cache_bytes_max = std::size_t{4} * 1024 * 1024;
+
+  std::string json;
+
+  [[nodiscard]] std::size_t bytes() const {
+    constexpr std::size_t overhead = 4'096;
+    return overhead + json.size();
+  }
+};
+using OfferCache = SharedReads<Offers>;
+
+Task<OfferCache::Value> read_offers(Invocation call, UserId seller, Currency currency) {
+  auto venue = co_await call.market.venues.get(seller, call.deadline());
   std::erase_if(venue.seasons, [](const Season& each) { return !each.is_on_sale; });
   if (venue.sells_gift_cards || !venue.seasons.empty()) {
-    const auto status = co_await status_of_seller(context.call_by({}), seller);
+    const auto status = co_await status_of_seller(call, seller);
     if (status != SellerStatus::active) venue = {};
   }
-  const PayoutRules payouts = context.market.payments.payout_rules();
-  const bool has_baskets = all_nodes_read_release_0_5() && (!payouts.pays_out || payouts.holds);
-  co_return json_response(200, json_of([&](JsonWriter& json) {
-                            json.begin_object().field("baskets", has_baskets);
-                            json.field("takesGiftCards",
-                                       venue.has_sold_gift_cards && !payouts.pays_out);
-                            json.field("giftCards", venue.sells_gift_cards && !payouts.pays_out);
-                            write_seasons(json.key("seasons"), context, seller, venue.seasons);
-                            json.end_object();
-                          }));
+  const PayoutRules payouts = call.market.payments.payout_rules();
+  const auto offers = std::make_shared<Offers>();
+  JsonWriter json{offers->json};
+  json.begin_object();
+  json.field("baskets", all_nodes_read_release_0_5() && (!payouts.pays_out || payouts.holds));
+  json.field("takesGiftCards", venue.has_sold_gift_cards && !payouts.pays_out);
+  json.field("giftCards", venue.sells_gift_cards && !payouts.pays_out);
+  write_seasons(json.key("seasons"), currency, seller, venue.seasons);
+  json.end_object();
+  co_return OfferCache::Value{offers};
+}
+
+// GET /api/sellers/:id/offers  ->  200 | 503
+Reply get_offers(std::shared_ptr<OfferCache> cache, Context& context, const Request& request) {
+  const UserId seller{std::string{request.path_param("id")}};
+  const OfferCache::Read read = [call = context.call_by({}), seller,
+                                 currency = context.options.currency()](
+                                    const OfferCache::Value&, Callback<OfferCache::Value> done) {
+    read_offers(call, seller, currency).start(std::move(done));
+  };
+  auto reading = context.services.cluster_feed
+                     ? from_callback<OfferCache::Value>(std::bind_front(
+                           &OfferCache::get, cache, seller.text, context.steady_now(), read))
+                     : read_offers(context.call_by({}), seller, context.options.currency());
+  const auto offers = co_await std::move(reading);
+  co_return json_response(200, offers->json);
 }
 
 // GET /api/seasons  ->  200 | 401 | 403 | 503
 Reply list_seasons(Context& context, const Request&, const UserId& seller) {
   const auto venue = co_await context.market.venues.get(seller, context.deadline());
-  co_return private_json(
-      200, json_of([&](JsonWriter& json) { write_seasons(json, context, seller, venue.seasons); }));
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           write_seasons(json, context.options.currency(), seller, venue.seasons);
+                         }));
 }
 
 // The answer to a repeated PUT.
@@ -187,9 +217,10 @@ Reply post_renewals(Context& context, const Request& request, const JsonValue& b
 void add_season_routes(Routes& routes) {
   using namespace season_routes;
   const auto editor = allowed_to(Action::manage_show, seller_for);
+  const auto offers = std::make_shared<OfferCache>(Offers::age_ms_max, Offers::cache_bytes_max);
   const Route order{post_season_order, can_issue_tickets, form_body, buyer_or_staff,
                     path_id<SeasonId>};
-  routes.on("GET", "/api/sellers/:id/offers", get_offers)
+  routes.on("GET", "/api/sellers/:id/offers", {std::bind_front(get_offers, offers)})
       .on("GET", "/api/seasons", {list_seasons, allowed_to(Action::view_sale, seller_for)})
       .on("PUT", "/api/seasons/:id", {put_season, form_body, editor, path_id<SeasonId>},
           replayed_by({get_saved, editor, path_id<SeasonId>}))

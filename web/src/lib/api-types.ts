@@ -3113,7 +3113,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A seller's seasons that are on sale, and whether it sells gift cards. */
+        /**
+         * A seller's seasons that are on sale, and whether it sells gift cards.
+         * @description In a cluster, the answer may be a second old.
+         */
         get: operations["getOffers"];
         put?: never;
         post?: never;
