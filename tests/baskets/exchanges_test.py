@@ -241,6 +241,22 @@ class Money(TwoNights):
 
 
 class Rules(TwoNights):
+    def test_the_rules_of_the_new_night_hold(self) -> None:
+        old = self.guest.buy(self.friday, 2)
+        hidden = [{"name": "Floor", "price": 40, "capacity": 5, "hidden": True}]
+        for error, rule in (
+                ("400 buyer_limit", {"limitPerBuyer": 1}),
+                ("403 account_required", {"needsAccount": True}),
+                ("400 invalid_answer", {"questions": [{"id": "a", "text": "A", "required": True}]}),
+                ("400 not_on_sale", {"saleOpensAt": "2036-01-01T00:00"}),
+                ("403 waiting_room", {"waitingRoom": 5}),
+                ("400 invalid_order", {"categories": hidden})):
+            with self.subTest(rule):
+                wanted = places(self.night(40, **rule), 2)
+                self.assertEqual(outcome(self.guest.try_order(**wanted)), error)
+                self.assert_error(self.guest.try_exchange(old, wanted, 2), error)
+        self.assertEqual(self.valid(old), [2])
+
     def setUp(self) -> None:
         super().setUp()
         self.old = self.buyer.buy(self.friday, 2)
