@@ -72,9 +72,8 @@ void watch_payouts(Shop& shop) {
                   "a refund of order " + sale.id.hex() + shop.notes[sale.first().id]);
   };
   shop.bank.on_transfer = [&shop](const UserId& payee, const PayoutId& step) {
-    if (shop.theatre.has_person(payee))
-      return theatre::expect_within_released(shop, payee, "payouts");
     const TimeMs decided_at = drawn_at(step);
+    if (shop.theatre.has_person(payee)) return theatre::judge_transfer(shop, payee, decided_at);
     const TimeMs known_before = shop.client.oldest_request_at(decided_at);
     expect_within(shop, payee, known_before, "payouts", "a transfer");
     for (const auto& [from, until] : shop.person(payee).blocks)

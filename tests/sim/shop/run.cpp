@@ -46,7 +46,7 @@ constexpr std::array activities{Activity{go_shopping, 3},
                                 Activity{use_a_code_twice, 100},
                                 Activity{open_first_operator_links, 50},
                                 Activity{theatre::visit, 2},
-                                Activity{theatre::cancel_any_night, 500}};
+                                Activity{theatre::cancel_any_night, 900}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 

@@ -45,3 +45,5 @@ seed(part_is_refunded_without_cover "if (books.basket && !refund.awaits_cover)"
      "if (BUG && books.basket) refund.awaits_cover.reset(); RIGHT")
 seed(basket_owes_what_was_charged_back "most = order.total().minor - gone.unasked()"
      "RIGHT + (BUG && order.basket ? gone.lost : 0)")
+seed(disputed_basket_is_paid_out "if (order.basket && position_rules::is_sale(payment))"
+     "if (BUG && order.basket) return {}; RIGHT")

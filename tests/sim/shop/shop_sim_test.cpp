@@ -22,7 +22,7 @@ using test::Seed;
 const std::vector<std::string> counted_cases{
     // the cluster
     "leader crashed", "leader isolated", "two nodes down", "shard moved back", "sale lost",
-    "resale lost",
+    "resale lost", "messages lost", "basket lost",
     // orders and payments
     "sold", "free", "sold_out", "no_seats_together", "buyer_limit", "ticket_reserved",
     "mail waiting_list_offer", "challenge abandoned", "paid in another way", "late money",
@@ -55,7 +55,19 @@ const std::vector<std::string> counted_cases{
     "mail ticket_reinstated", "resale listed", "resale not listed",
     // payouts
     "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
-    "released early"};
+    "released early",
+    // baskets
+    "basket charged", "basket paid in cash", "basket without a charge", "basket abandoned",
+    "basket repeated", "basket sent twice at once", "second basket during a challenge",
+    "basket: payment_declined", "basket: payment_in_flight", "basket: payment_disputed",
+    // seasons, exchanges and gift cards
+    "season sold", "season raced", "season returned", "exchanged for a dearer ticket",
+    "exchanged for a cheaper ticket", "exchanged again", "exchange raced",
+    "cancellation races an exchange", "returned for credit", "gift card used", "gift card raced",
+    // what follows them
+    "part of a basket refunded", "part of a basket resold", "released part not covered",
+    "gift card refunded", "basket refunded", "disputed basket refunded", "gift card disputed",
+    "exchanged order disputed"};
 
 constexpr Seed kept_seeds = 8;  // several cases read their outcomes
 
@@ -83,7 +95,10 @@ std::string verify_with(const std::function<void(typename A::Event&)>& change,
       replay.see(record);
     };
     options.shard_done = [&](ShardNumber shard) { replay.finish_shard(store, shard); };
-    static_cast<void>(verify(store, options));
+    const auto report = verify(store, options);
+    for (const auto& fault :
+         replay.counts().baskets.missing_orders(report.shard_count, report.held))
+      all += fault + '\n';
     for (const auto& finding : replay.findings()) all += finding.what + '\n';
   }
   return all;
@@ -170,43 +185,59 @@ TEST_CASE("verify finds a journal that breaks the rules of the door or of a show
   CHECK(verify_finds(": buyer one has", crowd));
 }
 
+TEST_CASE("verify finds a basket that disagrees with its parts") {
+  const auto verify_with_parts = [](const std::function<void(BasketPart&)>& change) {
+    return verify_with<Order>([&](Order::Event& event) {
+      auto* placed = std::get_if<Order::Placed>(&event);
+      if (placed && placed->basket && placed->basket->tickets > 0)
+        change(placed->basket->parts.front());
+    });
+  };
+  CHECK_FALSE(mentions(verify_with_parts([](BasketPart&) {}), "P12"));
+  CHECK(mentions(verify_with_parts([](BasketPart& part) { ++part.amount.minor; }),
+                 "disagree about the amount"));
+  const auto lose = [](BasketPart& part) { part.order = OrderId::mint(0, part.order.slot(), 1); };
+  CHECK(mentions(verify_with_parts(lose), "are not both recorded"));
+}
+
 TEST_CASE("each bug in the product's rules is caught by the check that it breaks") {
   struct Bug {
     std::string name;  // in seeded_bugs.cmake
     std::string check;
     Seed first_seed;  // the search keeps its kind of payouts
   };
-  const std::vector<Bug> bugs{
-      {"challenge_is_success", "charges", 1},
-      {"intent_stays_payable", "orders", 12},
-      {"only_first_ticket_told", "places", 4},
-      {"commission_is_a_cent_short", "ledger", 5},
-      {"disputes_are_ignored", "resales", 25},
-      {"debt_is_not_retried", "parties", 1},
-      {"resale_covers_nothing", "ledger", 1},
-      {"reseller_loses_ticket", "holders", 1},
-      {"shop_advances_refunds", "advances", 14},
-      {"payee_keeps_refunded_share", "parties", 6},
-      {"release_ignores_show", "payouts", 1},
-      {"blocked_payee_is_paid", "blocks", 9},
-      {"any_code_admits", "door", 1},
-      {"first_scan_is_ignored", "door", 1},
-      {"dispute_allows_resale", "resales", 1},
-      {"used_resale_is_refunded", "used resales", 13},
-      {"refund_has_no_credit_note", "invoices", 1},
-      // The numbers are those of the rules in docs/decisions/0081-baskets.md.
-      {"abort_ends_any_attempt", "baskets", 1},                      // 1
-      {"refusal_of_a_part_is_ignored", "baskets", 1},                // 2
-      {"part_gives_up_alone", "baskets", 1},                         // 3
-      {"source_gives_what_is_gone", "gift cards", 4},                // 4
-      {"cancellation_takes_prepared_part", "sources", 1},            // 5
-      {"refused_season_keeps_nights", "seasons", 1},                 // 6
-      {"charge_is_refunded_before_cards", "sources", 4},             // 7
-      {"totals_are_added_up", "sources", 4},                         // 8
-      {"part_is_refunded_without_cover", "advances", 1},             // 9
-      {"basket_owes_what_was_charged_back", "sources", 1},           // 10
-      {"dispute_blocks_refund_of_basket", "refunds of baskets", 1},  // 11
-      {"disputes_behind_are_ignored", "disputed sources", 1}};
+  const std::vector<Bug> bugs{{"challenge_is_success", "charges", 1},
+                              {"intent_stays_payable", "orders", 40},
+                              {"only_first_ticket_told", "places", 4},
+                              {"commission_is_a_cent_short", "ledger", 6},
+                              {"disputes_are_ignored", "resales", 25},
+                              {"debt_is_not_retried", "parties", 1},
+                              {"resale_covers_nothing", "ledger", 1},
+                              {"reseller_loses_ticket", "holders", 1},
+                              {"shop_advances_refunds", "advances", 14},
+                              {"payee_keeps_refunded_share", "parties", 6},
+                              {"release_ignores_show", "payouts", 1},
+                              {"blocked_payee_is_paid", "blocks", 9},
+                              {"any_code_admits", "door", 1},
+                              {"first_scan_is_ignored", "door", 1},
+                              {"dispute_allows_resale", "resales", 1},
+                              {"used_resale_is_refunded", "used resales", 13},
+                              {"refund_has_no_credit_note", "invoices", 1},
+                              // the two-phase commit of a basket
+                              {"abort_ends_any_attempt", "baskets", 1},
+                              {"refusal_of_a_part_is_ignored", "baskets", 1},
+                              {"part_gives_up_alone", "baskets", 1},
+                              {"source_gives_what_is_gone", "gift cards", 4},
+                              {"cancellation_takes_prepared_part", "sources", 1},
+                              {"refused_season_keeps_nights", "seasons", 1},
+                              // the way back of a basket's money
+                              {"charge_is_refunded_before_cards", "sources", 4},
+                              {"totals_are_added_up", "sources", 4},
+                              {"part_is_refunded_without_cover", "advances", 1},
+                              {"basket_owes_what_was_charged_back", "sources", 1},
+                              {"dispute_blocks_refund_of_basket", "refunds of baskets", 1},
+                              {"disputes_behind_are_ignored", "disputed sources", 1},
+                              {"disputed_basket_is_paid_out", "payouts", 1}};
   for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
       seeded_bug = bug.name;
       std::string found;

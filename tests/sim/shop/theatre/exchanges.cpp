@@ -34,10 +34,10 @@ Story cancel_and_wait(Shop& shop, Night& night) {
 }
 
 Story disturb_exchange(Shop& shop, Purchase& old, Place& place) {
-  const std::size_t choice = shop.dice.below(5);
+  const std::size_t choice = shop.dice.below(6);
   if (choice == 0) return admit(shop, old, place);
   if (choice == 1) return refund(shop, old, place, shop.dice.one_in(2));
-  return choice < 4 ? cancel_and_wait(shop, *old.night) : shop.client.sleep(0);
+  return choice < 5 ? cancel_and_wait(shop, *old.night) : shop.client.sleep(0);
 }
 
 Story pay_with_rival(Shop& shop, Bill bill, Purchase& old, Place& place) {
@@ -136,6 +136,8 @@ Story exchange(Shop& shop, Patron& patron) {
   expect(shop, !replacement.is_paid() || !(place.is_used || place.is_refunded), "exchanges", *old,
          "has exchanged a ticket that was also used or refunded");
   count_exchange(shop, *old, replacement, source.amount);
+  if (replacement.is_paid() && old->charge && shop.dice.one_in(2))
+    co_await open_dispute(shop, *old);
   co_return Done{};
 }
 

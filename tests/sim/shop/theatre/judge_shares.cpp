@@ -127,6 +127,19 @@ void expect_within_released(Shop& shop, const UserId& payee, const std::string& 
                   " and may have " + std::to_string(most));
 }
 
+// Once the nights have ended, the books are complete. An open dispute of a basket holds back its
+// amount, although the money belongs to the basket's orders.
+void judge_transfer(Shop& shop, const UserId& payee, TimeMs decided_at) {
+  const Theatre& theatre = shop.theatre;
+  expect_within_released(shop, payee, "payouts");
+  if (payee != theatre.seller || decided_at < theatre.ends_at) return;
+  Cents most = theatre.shares_of_payees().at(payee);
+  for (const auto& [id, purchase] : theatre.purchases)
+    if (purchase.kind == Purchase::Kind::basket) most -= theatre.returned(purchase).open;
+  shop.expect(shop.bank.received_by(payee) <= most, "payouts",
+              "the theatre was paid more than the undisputed " + std::to_string(most));
+}
+
 // Baskets and gift cards have no invoice, and nor has a reseller who is paid by payout.
 Story compare_documents(Shop& shop) {
   const Theatre& theatre = shop.theatre;

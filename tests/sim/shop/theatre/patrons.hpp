@@ -80,7 +80,8 @@ Story refund_released_ticket(Shop& shop, Patron& patron);
 Story refund_gift_card(Shop& shop, Patron& patron);
 Story refund_whole_basket(Shop& shop, Patron& patron);
 Story resell_ticket(Shop& shop, Patron& patron);
-Story dispute_charge(Shop& shop, Patron& patron);  // or decides an open dispute
+Story dispute_charge(Shop& shop, Patron& patron);    // or decides an open dispute
+Story open_dispute(Shop& shop, Purchase& purchase);  // of its own charge
 Story refund(Shop& shop, Purchase& order, Place& place, bool by_operator);
 Story admit(Shop& shop, Purchase& order, Place& place);
 Story tell_of_charge(Shop& shop, const Purchase& purchase, SyncTopic topic);
@@ -102,6 +103,7 @@ void compare_balances(Shop& shop, const OrderRow& row, Finding& difference);
 // Gives what the theatre's trade has left in the shop's balance.
 [[nodiscard]] Cents compare_charges_and_payees(Shop& shop, Finding& difference);
 void expect_within_released(Shop& shop, const UserId& payee, const std::string& check);
+void judge_transfer(Shop& shop, const UserId& payee, TimeMs decided_at);
 Story compare_documents(Shop& shop);
 Story compare_till(Shop& shop);
 

@@ -77,25 +77,6 @@ bool has_open_dispute(const Shop& shop, const Purchase& purchase) {
   return shop.theatre.returned(purchase).open > 0;
 }
 
-// It takes all that is left. A refund that bounced afterwards would have to be paid by hand.
-Story open_dispute(Shop& shop, Purchase& purchase) {
-  const PaymentId charge = purchase.charge.value();
-  const Money amount{shop.bank.ledger.at(charge).kept()};
-  if (amount == Money{} || shop.bank.has_undecided_refund(charge)) co_return Done{};
-  const bool is_lost = shop.dice.one_in(2);
-  shop.bank.open_dispute(charge, amount, is_lost ? Dispute::Status::lost : Dispute::Status::open);
-  note(shop, purchase, (is_lost ? "lost " : "disputed ") + std::to_string(amount.minor));
-  shop.count(purchase.kind == Purchase::Kind::basket ? "basket disputed"
-             : !purchase.night                       ? "gift card disputed"
-             : purchase.replacements().empty()       ? "order disputed"
-                                                     : "exchanged order disputed");
-  co_await tell_of_charge(shop, purchase, SyncTopic::disputes);
-  purchase.is_disputed = true;
-  if (purchase.kind == Purchase::Kind::basket && shop.dice.one_in(2))
-    co_await refund_bought(shop, purchase);
-  co_return Done{};
-}
-
 Story decide(Shop& shop, Purchase& purchase) {
   purchase.is_disputed = shop.dice.one_in(2);
   shop.bank.decide_dispute(purchase.charge.value(),
@@ -210,6 +191,25 @@ Story resell_ticket(Shop& shop, Patron& patron) {
       co_await attempt(shop.client.call(buyer.id, request::order, wanted, hold_ms, key));
   if (placed) co_await enter_resale(shop, *old, place, placed->id, price.minor);
   if (placed && place.resale->is_paid()) shop.count("part of a basket resold");
+  co_return Done{};
+}
+
+// It takes all that is left. A refund that bounced afterwards would have to be paid by hand.
+Story open_dispute(Shop& shop, Purchase& purchase) {
+  const PaymentId charge = purchase.charge.value();
+  const Money amount{shop.bank.ledger.at(charge).kept()};
+  if (amount == Money{} || shop.bank.has_undecided_refund(charge)) co_return Done{};
+  const bool is_lost = shop.dice.one_in(2);
+  shop.bank.open_dispute(charge, amount, is_lost ? Dispute::Status::lost : Dispute::Status::open);
+  note(shop, purchase, (is_lost ? "lost " : "disputed ") + std::to_string(amount.minor));
+  shop.count(purchase.kind == Purchase::Kind::basket ? "basket disputed"
+             : !purchase.night                       ? "gift card disputed"
+             : purchase.replacements().empty()       ? "order disputed"
+                                                     : "exchanged order disputed");
+  co_await tell_of_charge(shop, purchase, SyncTopic::disputes);
+  purchase.is_disputed = true;
+  if (purchase.kind == Purchase::Kind::basket && shop.dice.one_in(2))
+    co_await refund_bought(shop, purchase);
   co_return Done{};
 }
 
