@@ -4986,6 +4986,33 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/returns/quotes:
+    post:
+      tags: [baskets]
+      operationId: quoteReturn
+      summary: What a return would give.
+      description: It checks the tickets as the return does, and changes nothing.
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {guest: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReturnForm'}
+      responses:
+        '200':
+          description: The amounts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReturnQuote'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/seasons:
     get:
       tags: [seasons]
@@ -8774,6 +8801,13 @@ components:
         amount: {type: number, description: What the buyer gets.}
         giftCardId: {$ref: '#/components/schemas/Id'}
         token: {type: string, description: "The gift card's token, for a guest."}
+    ReturnQuote:
+      type: object
+      required: [amount, fee, tickets]
+      properties:
+        amount: {type: number, description: What the buyer would get.}
+        fee: {type: number, description: What the seller would keep.}
+        tickets: {type: integer, description: How many tickets would end.}
     SeasonPrice:
       type: object
       required: [category, price]

@@ -100,7 +100,7 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 }
 
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
-                bool by_payout, const Currency& currency) {
+                bool by_payout, const Currency& currency, bool is_season) {
   const Ticket::State& ticket = pass.ticket;
   json.begin_object().field("id", pass.id.hex());
   if (!pass.code.empty()) json.field("code", pass.code).field("reference", pass.reference);
@@ -129,7 +129,8 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
     if (show && show->resale_fee && !by_payout)
       json.key("resaleFee").raw(to_decimal(*show->resale_fee, currency));
-    if (show && show->returns) write_return_terms(json, pass, *show->returns, currency);
+    if (show && show->returns && !is_season)
+      write_return_terms(json, pass, *show->returns, currency);
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
     if (const auto limit = ticket.resale_limit(by_payout, percent))
       json.key("resaleLimit").raw(to_decimal(*limit, currency));

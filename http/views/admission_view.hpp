@@ -13,7 +13,7 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 [[nodiscard]] std::string_view public_status(const Ticket::Change& change);
 // `show` is empty for a standalone ticket.
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
-                bool by_payout, const Currency& currency);
+                bool by_payout, const Currency& currency, bool is_season = false);
 // Fields only. They never include the code or the holder. A ticket that admits once a day is shown
 // as it is on the day in `times`.
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,

@@ -398,6 +398,24 @@ class Mail(TwoNights):
         self.assertEqual(codes_in(self.mails(self.guest, "")[1].pdf),
                          [self.guest.tickets(new)[0]["code"]])
 
+    def test_the_mail_names_the_credit_the_fee_and_the_charge(self) -> None:
+        self.edit(self.friday, exchangeFee=2)
+        old = self.guest.buy(self.friday)
+        self.only_mail(self.guest, "Your ticket")
+        self.guest.pay(self.guest.exchange(old, self.saturday))
+        self.settles_at(lambda: len(self.mails(self.guest, "")), 2)
+        self.assertRegex(self.mails(self.guest, "")[1].text,
+                         r"(?s)credited with \D*28\.00.*fee of \D*2\.00.*remaining \D*12\.00")
+
+    def test_a_corrected_address_follows_an_exchange_both_ways(self) -> None:
+        old = self.guest.buy(self.friday, 2)
+        new = self.guest.exchange(old, self.saturday)
+        self.guest.pay(new)
+        for order, email in (old, "first@example.com"), (new, "second@example.com"):
+            accepted(self.clerk.call("POST", order, "/address", email=email))
+            self.assertEqual([self.sale(each["id"])["contact"]["email"] for each in (old, new)],
+                             [email] * 2)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -318,7 +318,12 @@ class Afterwards(SeasonShop):
         new = self.buyer.exchange(self.orders[1], show)
         self.buyer.pay(new)
         self.assert_error(self.buyer.call("POST", new, "/refunds"), "409 not_returnable")
-        accepted(self.buyer.call("POST", new, "/returns"))
+        for order in new, self.orders[0]:
+            self.assertNotIn("returnTerms", self.buyer.tickets(order)[0])
+        quote = accepted(self.buyer.call("POST", new, "/returns/quotes"))
+        self.assertEqual(picked(quote, "tickets", "fee"), [3, 0])
+        self.assertEqual(accepted(self.buyer.call("POST", new, "/returns"))["amount"],
+                         quote["amount"])
         self.assertEqual(self.valid(*self.orders, new), [0] * 4)
         self.assert_money()
 
@@ -415,6 +420,13 @@ class Renewals(SeasonShop):
         self.other.pay(self.other.exchange(first, self.seller.publish(price=50)))
         self.assertEqual(self.renew_all(), (1, []))
         self.assertEqual(self.taken(self.next_shows), [[4]] * 2)
+
+    def test_a_season_that_was_returned_after_an_exchange_is_not_renewed(self) -> None:
+        order = self.subscribe(self.member, 1)
+        show = self.seller.publish(price=50, returnHoursBefore=0)
+        self.member.pay(self.member.exchange(order, show))
+        accepted(self.member.call("POST", order, "/returns"))
+        self.assertEqual(self.renew_all(), (0, []))
 
     def test_a_holder_who_declines_frees_the_seats_and_is_not_asked_again(self) -> None:
         self.subscribe(self.member, 1)

@@ -34,7 +34,7 @@ BASKET_OPERATIONS = {
     "quoteBasket", "payBasket", "refundBasket", "returnTickets", "listSeasons", "saveSeason",
     "deleteSeason", "renewSeason", "getSeason", "orderSeason", "getGiftCardSettings",
     "setGiftCardSettings", "listSoldGiftCards", "orderGiftCard", "printGiftCard",
-    "getGiftCardBalance"}
+    "getGiftCardBalance", "quoteReturn"}
 
 
 def operations_with(scheme):
@@ -346,6 +346,8 @@ class BasketRoles(TeamShop):
                                               None)),
             "returnTickets": (COUNTER, lambda: (
                 "POST", f"orders/{self.counter_sale('cash')}/returns", {"giftCard": True})),
+            "quoteReturn": (COUNTER, fixed(
+                "POST", f"orders/{self.counter_sale('cash')}/returns/quotes", {})),
             "listSeasons": (SALES, fixed("GET", "seasons")),
             "saveSeason": (EDIT, fixed("PUT", self.new, self.form)),
             "deleteSeason": (EDIT, lambda: ("DELETE", self.saved("3"), None)),

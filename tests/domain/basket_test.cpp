@@ -17,7 +17,7 @@ const OrderId basket_id = OrderId::mint(0, 1, 1), new_id = OrderId::mint(0, 2, 2
 
 // It starts without an order.
 struct Part : Sale {
-  Part() : Sale(Payouts::none) { posted = {}; }
+  Part() : Sale(booked_sale::Payouts::none) { posted = {}; }
 
   void make(const Order::Command& first) {
     const auto decided = Order::decide(nullptr, first, now);
@@ -90,7 +90,7 @@ struct Exchange {
            basket.posted[account];
   }
 
-  Sale old{Payouts::none, {2'400, 2'400}};
+  Sale old{booked_sale::Payouts::none, {2'400, 2'400}};
   Part card, bought, basket;
 };
 
@@ -182,7 +182,7 @@ TEST_CASE_FIXTURE(Exchange, "a cancellation refunds an offered ticket only after
 }
 
 TEST_CASE("each exchanged ticket bears its share of an earlier refund, and its fee") {
-  Sale sale{Payouts::none, {2'400, 2'400}};
+  Sale sale{booked_sale::Payouts::none, {2'400, 2'400}};
   Order::RequestRefund goodwill = sale.request();
   goodwill.amount = Money{1'000};
   sale.run(goodwill);

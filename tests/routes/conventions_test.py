@@ -26,7 +26,7 @@ UNRECORDED = {
     "It is a read, and a POST only to keep an address out of logs.":
         "lookUp lookUpTickets searchOrders searchAllOrders",
     "It is a read, and a POST only to keep a token out of logs.":
-        "lookUpInvitation tryCode previewGift quoteBasket getGiftCardBalance",
+        "lookUpInvitation tryCode previewGift quoteBasket quoteReturn getGiftCardBalance",
     "It is a read, and a POST only because its text is long.": "previewMessage",
     "An invitation works once, and changes nothing for a member.": "acceptInvitation",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
@@ -68,7 +68,7 @@ UNVERSIONED = {
         "removeSecondFactorAsOperator addOperator removeOperator",
     "It is a read.":
         "lookUp lookUpTickets lookUpInvitation searchOrders tryCode previewMessage previewGift "
-        "searchAllOrders quoteBasket getGiftCardBalance",
+        "searchAllOrders quoteBasket quoteReturn getGiftCardBalance",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts moveBuyer setOrderContact "
         "eraseOrderContact relistTickets claimOrder correctAddress recordReceipt recordPayback "

@@ -9,6 +9,7 @@
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "base/text.hpp"
 
@@ -50,21 +51,30 @@ Task<Seen<Order>> supported_order(Invocation call, OrderId id) {
   co_return sale.order;
 }
 
-// The other orders of its purchase. A guest's link opens all nights of a season, but no other
-// order of a basket.
+// The orders of its purchase, with all their exchanges. A guest's link stands for all nights of a
+// season, but for no other order of a basket.
 Task<std::vector<OrderId>> bought_with(Invocation call, OrderId id, Seen<Order> order) {
-  const Order::State& state = *order.state;
-  std::vector<OrderId> others;
-  const Order::Payment* payment = state.captured_payment();
-  if (payment && payment->basket() && call.caller.user != state.buyer) {
-    const auto basket = co_await current_order(call, payment->basket()->basket);
-    for (const BasketPart& part : basket.state->basket.value().parts)
-      if (part.kind == BasketPart::Kind::order) others.push_back(part.order);
-  } else if (const SeasonNight* season = state.season()) {
-    others = season->nights;
+  const bool is_staff = call.caller.user != order.state->buyer;
+  while (order.state->basket_terms() && order.state->basket_terms()->replaces) {
+    id = order.state->basket_terms()->replaces.value().order;
+    order = co_await current_order(call, id);
   }
-  std::erase(others, id);
-  co_return others;
+  std::vector<OrderId> orders{id};
+  if (const SeasonNight* season = order.state->season()) orders = season->nights;
+  const Order::Payment* payment = order.state->captured_payment();
+  std::vector<OrderRow> more;
+  if (is_staff && payment && payment->basket()) {
+    more = co_await orders_bought_by(call, payment->basket()->basket);
+    orders.clear();
+  } else if (payment) {
+    for (const OrderId& each : orders) {
+      const auto read = co_await current_order(call, each);
+      const auto later = co_await replacements_of(call, read);
+      more.insert(more.end(), later.begin(), later.end());
+    }
+  }
+  for (const OrderRow& row : more) orders.push_back(row.id);
+  co_return orders;
 }
 
 Task<Seen<Order>> redirect(const Invocation& call, OrderId id, const Order::State& order,
@@ -112,7 +122,8 @@ Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email
         phrase("The order belongs to an account, whose owner can change its address"));
   // This order comes last, so that a repeat after a failure still finds the wrong address.
   const std::string wrong = before->contact.value_or(Contact{}).email;
-  const auto others = co_await contacts::bought_with(call, id, order);
+  auto others = co_await contacts::bought_with(call, id, order);
+  std::erase(others, id);
   for (const OrderId& other : others) {
     const auto read = co_await attempt(current_order(call, other));
     auto moved = read;

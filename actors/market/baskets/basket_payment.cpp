@@ -88,6 +88,7 @@ Task<> naming(BasketPart part, Task<> preparing) {
 Task<std::size_t> prepare_parts(const Invocation& call, const OrderId& id, const Basket& basket,
                                 const std::optional<ShopFileId>& terms) {
   std::vector<Task<>> steps;
+  steps.reserve(basket.parts.size());
   for (const BasketPart& part : basket.parts)
     steps.push_back(naming(part, part.kind == Kind::order
                                      ? prepare_order(call, id, basket, part, terms)

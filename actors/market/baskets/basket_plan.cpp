@@ -53,6 +53,7 @@ Task<Member> read_member(Invocation call, OrderId id, std::uint64_t position) {
 
 Task<std::vector<Member>> named_orders(Invocation call, BasketRequest request) {
   std::vector<Task<Member>> reads;
+  reads.reserve(request.orders.size());
   for (const NamedOrder& named : request.orders)
     reads.push_back(read_member(call, named.id, reads.size()));
   auto members = co_await values_of(std::move(reads));
@@ -296,6 +297,7 @@ Task<BasketPlan> with_tickets(Invocation call, BasketPlan plan, SurrenderedTicke
       {}, counter_tender(payment), earlier.charged_at, earlier.exchanges + 1, earlier.is_season};
   basket.parts.push_back({BasketPart::Kind::tickets, tickets.order, given.amount, {}, tickets});
   plan.fee.minor += given.fee.minor;
+  plan.given_tickets += given.lines.size();
   co_return plan;
 }
 

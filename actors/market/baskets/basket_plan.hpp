@@ -34,6 +34,7 @@ struct BasketPlan {
   std::string title;
   Money fee = {};                    // that its tickets have lost
   std::vector<Money> balances = {};  // of the request's gift cards
+  std::size_t given_tickets = 0;
 };
 
 Task<BasketPlan> plan_basket(Invocation call, BasketRequest request);

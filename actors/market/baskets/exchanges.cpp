@@ -58,27 +58,6 @@ std::vector<GivenAnswer> carried_answers(const Order::State& old,
   return carried;
 }
 
-// The orders of these baskets, and of all exchanges that have followed.
-Task<std::vector<OrderRow>> orders_bought_by(Invocation call, OrderId first) {
-  std::vector<OrderRow> orders;
-  std::vector<OrderId> baskets{first};
-  for (std::size_t i = 0; i < baskets.size(); ++i) {
-    const auto basket = co_await current_order(call, baskets[i]);
-    for (const BasketPart& part : basket.state->basket.value().parts) {
-      if (part.kind != BasketPart::Kind::order) continue;
-      const auto order = co_await current_order(call, part.order);
-      const Order::Payment* payment = order.state->captured_payment();
-      if (!payment) continue;
-      orders.push_back({part.order, order.version, *order.state});
-      for (const Contribution& each : contributions_of(*payment))
-        if (each.is_committed && !each.lines.empty() &&
-            std::ranges::count(baskets, each.basket) == 0)
-          baskets.push_back(each.basket);
-    }
-  }
-  co_return orders;
-}
-
 // A basket may have other orders beside a season, so this starts from the nights.
 Task<std::vector<OrderRow>> orders_of_season(Invocation call, Seen<Order> order) {
   while (!order.state->season()) {
@@ -88,14 +67,10 @@ Task<std::vector<OrderRow>> orders_of_season(Invocation call, Seen<Order> order)
   std::vector<OrderRow> orders;
   for (const OrderId& id : order.state->season()->nights) {
     const auto night = co_await current_order(call, id);
-    const Order::Payment* payment = night.state->captured_payment();
-    if (!payment) continue;
+    if (!night.state->captured_payment()) continue;
     orders.push_back({id, night.version, *night.state});
-    for (const Contribution& each : contributions_of(*payment)) {
-      if (!each.is_committed) continue;
-      const auto later = co_await orders_bought_by(call, each.basket);
-      orders.insert(orders.end(), later.begin(), later.end());
-    }
+    const auto later = co_await replacements_of(call, night);
+    orders.insert(orders.end(), later.begin(), later.end());
   }
   co_return orders;
 }
@@ -187,6 +162,12 @@ Task<ExchangeCheckout> as_exchange(Invocation call, Checkout checkout, WantedSur
   co_return exchange;
 }
 
+Task<BasketPlan> quote_return(Invocation call, WantedSurrender wanted) {
+  const auto order = co_await exchanges::order_to_surrender(call, wanted);
+  auto plan = co_await exchanges::plan_return(call, wanted, order);
+  co_return plan;
+}
+
 Task<Seen<Order>> return_tickets(Invocation call, WantedReturn wanted) {
   const auto order = co_await exchanges::order_to_surrender(call, wanted.from);
   auto basket = co_await earlier_basket(call, wanted.attempt);
@@ -207,7 +188,7 @@ Task<Seen<Order>> refund_basket(Invocation call, OrderId id, RefundId refund) {
   RefundRequest request{refund, sale.seller, {}, /*relist=*/true};
   if (call.caller.is_operator) request.seller.reset();
   std::optional<Refusal> refusal;
-  const auto orders = co_await exchanges::orders_bought_by(call, id);
+  const auto orders = co_await orders_bought_by(call, id);
   for (const OrderRow& order : orders) {
     const auto refunded = co_await attempt(refund_order(call, order.id, request));
     if (!refunded && !refusal) refusal = refunded.error();

@@ -24,6 +24,9 @@ struct ExchangeCheckout {
 // answers unless it has its own. place_order() or sell_at_counter() follows, and then a basket.
 Task<ExchangeCheckout> as_exchange(Invocation call, Checkout checkout, WantedSurrender wanted);
 
+// What return_tickets() would give for them now. It changes nothing.
+Task<BasketPlan> quote_return(Invocation call, WantedSurrender wanted);
+
 struct WantedReturn {
   WantedSurrender from;
   BasketAttempt attempt;

@@ -8,6 +8,7 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
+#include "actors/market/sales/parts.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/venues/venue_service.hpp"
@@ -16,15 +17,17 @@ namespace usher {
 namespace renewals {
 namespace {
 
-// A night counts if it was exchanged, but not if it was returned or refunded.
+// A night counts unless it, or what it was exchanged for, was returned or refunded.
 Task<bool> has_kept(Invocation call, Order::State night, std::size_t line) {
   const Order::Payment* payment = night.captured_payment();
   if (!payment) co_return false;
   const TicketId ticket = night.show.value().seats.at(line).ticket;
   const Contribution* given = contribution_with(*payment, ticket);
   if (!given) co_return !night.find_return(ticket);
-  const auto basket = co_await current_order(call, given->basket);
-  co_return basket.state->basket.value().tickets > 0;
+  const auto later = co_await orders_bought_by(call, given->basket);
+  co_return std::ranges::any_of(later, [](const OrderRow& order) {
+    return order.state.show && order.state.returned_tickets() < order.state.places();
+  });
 }
 
 // The seats that the holder has kept on any night.

@@ -56,6 +56,7 @@ Answered<void> check_night(const Show::State& show, const Show::State& first,
 Task<std::vector<Seen<Show>>> shows_of(const Invocation& call, const Season& season,
                                        bool is_current) {
   std::vector<Task<Seen<Show>>> reads;
+  reads.reserve(season.shows.size());
   for (const ShowId& id : season.shows)
     reads.push_back(is_current ? call.market.shows.get(id, call.deadline())
                                : call.market.shows.get_cached(id));
@@ -159,6 +160,7 @@ bool has_same_seats(const OrderedShow& a, const OrderedShow& b) {
 // Its counts are those of the fullest night.
 Task<SeasonSeats> free_on_each_night(Invocation call, SeasonDates dates) {
   std::vector<Task<ShowOnSale>> reads;
+  reads.reserve(dates.season.shows.size());
   for (const ShowId& id : dates.season.shows)
     reads.push_back(show_on_sale(call, id, /*with_seats=*/true));
   const auto nights = co_await values_of(std::move(reads));
@@ -197,6 +199,7 @@ std::vector<std::uint64_t> count_seats(const Show::State& show, const SeatPlan& 
 
 Task<> drop_nights(Invocation call, std::vector<OrderId> nights) {
   std::vector<Task<Seen<Order>>> drops;
+  drops.reserve(nights.size());
   for (const OrderId& id : nights)
     drops.push_back(call.market.orders.ask(id, Order::DropNight{}, call.ask_options()));
   co_await usher::all_of(std::move(drops));
@@ -208,6 +211,7 @@ Task<> drop_nights(Invocation call, std::vector<OrderId> nights) {
 
 std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase) {
   std::vector<OrderId> ids;
+  ids.reserve(season.shows.size());
   for (const ShowId& show : season.shows)
     ids.push_back(
         OrderId::mint(purchase.made_at(), show.slot(),

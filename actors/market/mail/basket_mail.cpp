@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/mail/letter.hpp"
 #include "actors/market/mail/recipient.hpp"
@@ -24,8 +25,13 @@ class BasketLetter : Letter {
         "\"{name}\", total {amount}.");
     if (basket.is_exchange)
       body += line("The tickets that you gave in exchange are no longer valid.");
+    if (!basket.credit.empty()) body += line("They were credited with {text}.", basket.credit);
+    if (!basket.fee.empty())
+      body += line("The exchange fee of {text} is already deducted.", basket.fee);
     if (!basket.from_gift_cards.empty())
       body += line("Gift cards have paid {text} of it.", basket.from_gift_cards);
+    if (!basket.remainder.empty() && (basket.is_exchange || !basket.from_gift_cards.empty()))
+      body += line("You have paid the remaining {text}.", basket.remainder);
     if (!basket.excess.empty())
       body +=
           request_.is_counter_money
@@ -89,7 +95,9 @@ BasketNow sums_of(const Basket& basket, const Currency& currency, const Language
   return {{},
           basket.for_orders.exchanges > 0,
           unless_zero(basket.sum_of(BasketPart::Kind::gift_card)),
-          unless_zero(basket.excess())};
+          unless_zero(basket.excess()),
+          unless_zero(basket.sum_of(BasketPart::Kind::tickets)),
+          unless_zero(basket.remainder())};
 }
 
 }  // namespace
@@ -103,6 +111,12 @@ Task<MailFacts> facts_of_basket(Invocation call, MailRequest request, Seen<Order
   facts.basket = basket_mail::sums_of(basket, currency, language);
   facts.order.is_at_counter = basket.for_orders.counter.has_value();
   for (const BasketPart& part : basket.parts) {
+    if (part.kind == BasketPart::Kind::tickets) {
+      const auto old = co_await call.market.orders.get(part.order, call.deadline());
+      const Contribution* given =
+          find_contribution(*old.state, OrderId::parse(request.about).value());
+      if (given && given->fee != Money{}) facts.basket.fee = language.amount(given->fee, currency);
+    }
     if (part.kind != BasketPart::Kind::order) continue;
     const auto order = co_await basket_mail::paid_order(call, part.order);
     auto page = co_await basket_mail::page_of(call, request, recipient.name, part.order,

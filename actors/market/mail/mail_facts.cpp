@@ -151,7 +151,7 @@ std::vector<std::string> seats_of(const Order::State& order, const Language& lan
 }
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
-                          Language language) {
+                          Language language, std::string shop_url) {
   MailFacts facts;
   const auto about = OrderId::parse(request.about);  // all ids have one form
   if (!about) co_return facts;
@@ -166,7 +166,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   }
   if (order) facts.order = order_now(*order);
   if (order && request.kind == MailKind::gift_card) {
-    facts.tickets = co_await printable_gift_card(call, *order, currency, language);
+    facts.tickets = co_await printable_gift_card(call, *order, currency, language, shop_url);
     co_return facts;
   }
   if (order && (request.kind == MailKind::confirmation || asks_to_pay(request.kind)))

@@ -28,6 +28,6 @@ struct MailFacts {
                                                 const Language& language);
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency,
-                          Language language = {});
+                          Language language = {}, std::string shop_url = {});
 
 }  // namespace usher

@@ -195,15 +195,16 @@ class OrderLetter : Letter {
         "rest.");
   }
 
-  [[nodiscard]] std::string gift_card_line() const {
+  [[nodiscard]] std::string basket_lines() const {
     if (!request_.is_by_basket) return {};
-    return line("If you paid with a gift card, the money goes back to that card first.");
+    return line("If you paid with a gift card, the money goes back to that card first.") +
+           line("Your tickets for other dates stay valid.");
   }
 
   [[nodiscard]] MailText cancellation() const {
     return {say("Cancelled: {title}"),
             line("\"{name}\" has been cancelled, and its tickets are no longer valid.") +
-                repayment_line() + gift_card_line() +
+                repayment_line() + basket_lines() +
                 link(details_.is_taken_down ? own_page("/orders") : "/shows/" + request_.about)};
   }
 
@@ -256,7 +257,7 @@ class OrderLetter : Letter {
     const std::string deadline = language_.time_with_zone(details_.order.pay_by, zone);
     if (details_.order.season_nights > 0)
       return {say("Renew your season: {title}"),
-              line("We are holding your seats on all {text} dates of \"{name}\", total {amount}.",
+              line("We are holding your seats on the {text} dates of \"{name}\", total {amount}.",
                    std::to_string(details_.order.season_nights)) +
                   seat_lines() + number_line() +
                   line("Please renew by {text}, or the seats go on sale.", deadline) +

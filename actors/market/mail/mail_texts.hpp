@@ -63,8 +63,11 @@ struct BasketNow {
   };
   std::vector<Order> orders = {};
   bool is_exchange = false;
-  std::string from_gift_cards = {};  // these two have their currency, or are empty
+  std::string from_gift_cards = {};  // these have their currency, or are empty
   std::string excess = {};
+  std::string credit = {};
+  std::string remainder = {};
+  std::string fee = {};
 };
 
 struct MailDetails {

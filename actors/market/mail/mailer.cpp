@@ -261,7 +261,8 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   const std::string email = mail.state.address.value_or(recipient->email);
   const Language language{recipient->language()};
   const auto brand = co_await on_loop(call_.market.identity.brand(call_));
-  const auto facts = co_await on_loop(facts_for(call_, request, options_.currency, language));
+  const auto facts =
+      co_await on_loop(facts_for(call_, request, options_.currency, language, options_.public_url));
   // The order may have been corrected or claimed between the two reads. The new codes must not go
   // to the old address.
   if (order_of_guest(request.to) && carries_tickets(request.kind)) {
@@ -309,6 +310,7 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
     auto pdf = co_await attempt(on_loop(printer_.print(facts.tickets, is_busy_)));
     if (!pdf) error = MailError{"The PDF could not be made"};
     message.pdf = std::move(pdf).value_or("");
+    if (request.kind == MailKind::gift_card) message.pdf_name = "gift-card.pdf";
   }
   // The steps above can take longer than a new leader waits before it sends the mail itself.
   if (!shards_.still_has(mail.id.slot())) {

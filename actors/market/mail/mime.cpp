@@ -145,7 +145,7 @@ std::string to_mime(const MailMessage& message) {
   out += "\r\n--" + boundary + "\r\n" + mime::content_part(message);
   out += "\r\n--" + boundary + "\r\n";
   header("Content-Type", "application/pdf");
-  header("Content-Disposition", "attachment; filename=\"tickets.pdf\"");
+  header("Content-Disposition", "attachment; filename=\"" + message.pdf_name + '"');
   out += mime::base64_body(message.pdf) + "--" + boundary;
   if (message.calendar.empty()) return out + "--\r\n";
   out += "\r\n";

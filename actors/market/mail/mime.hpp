@@ -21,7 +21,8 @@ struct MailMessage {
   std::string from_name = {};  // any UTF-8; may be empty
   std::string reply_to = {};   // like `from`; may be empty
   std::string html = {};
-  std::string calendar = {};  // an iCalendar file, which needs `pdf`
+  std::string calendar = {};             // an iCalendar file, which needs `pdf`
+  std::string pdf_name = "tickets.pdf";  // letters, dashes and dots
 };
 
 [[nodiscard]] std::string to_mime(const MailMessage& message);

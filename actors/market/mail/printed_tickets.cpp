@@ -115,7 +115,8 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
 }
 
 Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::State card,
-                                                     Currency currency, Language language) {
+                                                     Currency currency, Language language,
+                                                     std::string shop_url) {
   const GiftCard& terms = card.gift_card.value();
   PrintedTicket page{language.say("Gift card"),
                      terms.code,
@@ -123,6 +124,7 @@ Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::Sta
                       {language.say("Code"), terms.code}}};
   const auto seller = co_await name_of_seller(call, terms.seller);
   if (!seller.empty()) page.facts.push_back({language.say("Seller"), seller});
+  if (!shop_url.empty()) page.facts.push_back({language.say("Shop"), shop_url});
   page.note = language.say(
       "Enter this code when you pay for tickets, or show it at the box office. It does not expire, "
       "and can be spent in parts. Whoever has it can spend it.");

@@ -21,7 +21,8 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
 
 // One page, for a paid card. The caller has checked who asks.
 Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::State card,
-                                                     Currency currency, Language language);
+                                                     Currency currency, Language language,
+                                                     std::string shop_url);
 
 [[nodiscard]] std::string seat_text(const Ticket::Seat& seat, const Language& language);
 

@@ -1,5 +1,6 @@
 #include "actors/market/sales/parts.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 #include <vector>
@@ -7,6 +8,7 @@
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
@@ -83,6 +85,38 @@ Task<> follow_baskets(Invocation call, OrderId id) {
     steps.push_back(parts::send_back(call, id, total));
   co_await usher::all_of(std::move(steps));
   co_return {};
+}
+
+Task<std::vector<OrderRow>> orders_bought_by(Invocation call, OrderId first) {
+  std::vector<OrderRow> orders;
+  std::vector<OrderId> baskets{first};
+  for (std::size_t i = 0; i < baskets.size(); ++i) {
+    const auto basket = co_await current_order(call, baskets[i]);
+    for (const BasketPart& part : basket.state->basket.value().parts) {
+      if (part.kind != BasketPart::Kind::order) continue;
+      const auto order = co_await current_order(call, part.order);
+      const Order::Payment* payment = order.state->captured_payment();
+      if (!payment) continue;
+      orders.push_back({part.order, order.version, *order.state});
+      for (const Contribution& each : contributions_of(*payment))
+        if (each.is_committed && !each.lines.empty() &&
+            std::ranges::count(baskets, each.basket) == 0)
+          baskets.push_back(each.basket);
+    }
+  }
+  co_return orders;
+}
+
+Task<std::vector<OrderRow>> replacements_of(Invocation call, Seen<Order> order) {
+  std::vector<OrderRow> orders;
+  const Order::Payment* payment = order.state->captured_payment();
+  if (!payment) co_return orders;
+  for (const Contribution& each : contributions_of(*payment)) {
+    if (!each.is_committed || each.lines.empty()) continue;
+    const auto later = co_await orders_bought_by(call, each.basket);
+    orders.insert(orders.end(), later.begin(), later.end());
+  }
+  co_return orders;
 }
 
 Task<> require_undisputed_sources(Invocation call, Seen<Order> order) {

@@ -4,6 +4,7 @@
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/sales/order_service.hpp"
 
 namespace usher {
 
@@ -12,6 +13,11 @@ Task<> conclude_parts(Invocation call, OrderId id, Seen<Order> basket);
 Task<> tell_parts(Invocation call, OrderId basket);
 // Asks how the baskets that the order waits for have ended, and tells its sources what goes back.
 Task<> follow_baskets(Invocation call, OrderId id);
+
+// The paid orders of a basket, and of all exchanges that have followed.
+Task<std::vector<OrderRow>> orders_bought_by(Invocation call, OrderId first);
+// The orders that its tickets were exchanged for, and so on.
+Task<std::vector<OrderRow>> replacements_of(Invocation call, Seen<Order> order);
 
 // Rejected as payment_disputed if a dispute is open or lost for a charge behind this order, which
 // has reached it through a basket. The order checks its own charge itself.

@@ -35,12 +35,21 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
     if (!id || shows.contains(id)) continue;
     shows[id] = co_await show_summary(context.call_by({}), *id);
   }
+  // The tickets of a season are not returned singly, which only their order knows.
+  std::map<OrderId, bool> is_season;
+  for (const Pass& pass : passes) {
+    const auto& show = shows[pass.ticket.listing.show];
+    if (pass.code.empty() || !show || !show->returns || is_season.contains(pass.order)) continue;
+    const auto order = co_await attempt(context.market.orders.get(pass.order, context.deadline()));
+    const Order::Payment* paid = order ? order->state->captured_payment() : nullptr;
+    is_season[pass.order] = paid && paid->basket() && paid->basket()->is_season;
+  }
   std::string body;
   JsonWriter json{body};
   if (shape == Shape::list) json.begin_array();
   for (const Pass& pass : passes)
     write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
-               context.options.currency());
+               context.options.currency(), is_season[pass.order]);
   if (shape == Shape::list) json.end_array();
   co_return private_json(200, std::move(body));
 }

@@ -87,7 +87,8 @@ Reply post_claim(Context& context, const Request&, const JsonValue& body, const 
   const auto order = co_await attempt(claim_order(context.call_by(session.user), id, link->epoch));
   if (!order)
     co_return is(order.error(), Rejection::not_owner) ? link_is_invalid() : problem(order.error());
-  co_return co_await render_sale(context, id, *order, {.is_buyer = true});
+  const SaleViewer viewer{.is_buyer = true};
+  co_return co_await render_sale(context, id, *order, viewer);
 }
 
 }  // namespace

@@ -80,15 +80,31 @@ Reply post_basket(Context& context, const Request& request, const JsonValue& bod
   co_return response;
 }
 
+WantedSurrender surrender_in(const SaleAccess& sale, const SurrenderForm& form) {
+  return {{sale.id}, form.tickets, /*by_staff=*/!sale.viewer.is_buyer, form.waives_fee};
+}
+
+// POST /api/orders/:id/returns/quotes {ticketIds?, waiveFee?}  ->  200 | 400 | 401 | 403 | 404 |
+// 409 | 503
+Reply post_return_quote(Context& context, const Request&, const JsonValue& body,
+                        const SaleAccess& sale) {
+  const auto form = co_await read_return(body);
+  const auto plan = co_await quote_return(context.call_by(sale.caller), surrender_in(sale, form));
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           write_money(json.begin_object(), "amount", plan.basket.excess(),
+                                       context.options.currency());
+                           write_money(json, "fee", plan.fee, context.options.currency());
+                           json.field("tickets", plan.given_tickets).end_object();
+                         }));
+}
+
 // POST /api/orders/:id/returns {ticketIds?, giftCard?, waiveFee?}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
 Reply post_return(Context& context, const Request& request, const JsonValue& body,
                   const SaleAccess& sale) {
   const auto form = co_await read_return(body);
   const auto claimed = co_await attempt_of(context, request);
-  WantedReturn wanted{
-      {{sale.id}, form.tickets, /*by_staff=*/!sale.viewer.is_buyer, form.waives_fee},
-      {OrderId{claimed.id}, claimed.is_repeat}};
+  WantedReturn wanted{surrender_in(sale, form), {OrderId{claimed.id}, claimed.is_repeat}};
   if (form.wants_gift_card) wanted.card_secret = claimed.secret;
   const auto paid = co_await return_tickets(context.call_by(sale.caller), wanted);
   const Basket& basket = paid.state->basket.value();
@@ -128,6 +144,8 @@ void add_basket_routes(Routes& routes) {
   const Route give_back{post_return, object_body, access_sale};
   routes.on("POST", "/api/baskets", pay, replayed_by(pay))
       .on("POST", "/api/orders/:id/returns", give_back, replayed_by(give_back))
+      .on("POST", "/api/orders/:id/returns/quotes", {post_return_quote, object_body, access_sale},
+          harmless_repeats)
       .on("POST", "/api/baskets/quotes", {post_quote, form_body, any_caller}, harmless_repeats)
       .on("POST", "/api/baskets/:id/refunds", {post_basket_refund, access_sale},
           replayed_by(replay_sale));

@@ -21,6 +21,7 @@
 #include "http/routes/baskets/typed_card.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/page_head.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
@@ -123,7 +124,7 @@ Reply download_card(Context& context, const Request& request, const SaleAccess& 
     co_return error_response(409, code::nothing_to_print, phrase("This gift card is not paid"));
   co_await refuse_download(context, sale.caller);
   auto pages = co_await printable_gift_card(context.call_by({}), card, context.options.currency(),
-                                            language_of(request));
+                                            language_of(request), origin_of(context, request));
   const std::string title = file_title_of(pages.front().title);
   co_return co_await pdf_download(context, sale.caller, std::move(pages),
                                   "gift-card-" + sale.id.hex(), title);

@@ -49,7 +49,8 @@ Reply post_for_order(Context& context, const Request& request, const KnownInstru
   co_await refuse_unless_audited(context, request, told.action, id.hex());
   const auto order =
       co_await instruct_order(context.call_by(Principal::the_operator()), id, told.instruction);
-  co_return co_await render_sale(context, id, order, {.is_seller = true, .is_operator = true});
+  const SaleViewer viewer{.is_seller = true, .is_operator = true};
+  co_return co_await render_sale(context, id, order, viewer);
 }
 
 // Work of many steps may have taken effect before one of them failed.

@@ -88,6 +88,13 @@ def return_tickets(shop: RouteCase) -> Call:
                 wanted=[{"giftCard": {"balance": 20 * len(passes)}}])
 
 
+def quote_return(shop: RouteCase) -> Call:
+    call = return_tickets(shop)
+    count = len(call.body["ticketIds"])
+    return Call(call.shop, call.headers, args=call.args, body=call.body, cpu_s=1,
+                wanted={"amount": 20 * count, "tickets": count})
+
+
 def season_form(shows: list[str]) -> dict[str, Any]:
     return {"name": TITLE, "description": WIDE * 2000, "showIds": sorted(shows),
             "prices": [{"category": category(0), "price": 500}]}

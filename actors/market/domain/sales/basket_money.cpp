@@ -112,6 +112,7 @@ Contribution value_of_tickets(const Order::State& order, std::vector<TicketId> t
       if (!line.extra.value().is_donation && stays(line)) given.lines.push_back(line.ticket);
 
   std::vector<Money> prices;
+  prices.reserve(show.seats.size());
   for (const OrderedSeat& line : show.seats)
     prices.push_back(has_line(order, line.ticket) ? line.price : Money{});
   const std::vector<Money> deducted = spread(basket_money::undeducted_amounts(order), prices);
