@@ -203,11 +203,7 @@ void World::crash() {
   }
   for (auto* job : std::exchange(jobs(), {})) caf::intrusive_ptr_release(job);
   scheduler_.clock().cancel_all();
-  // Their destructors drop callbacks, so these run in the order of their numbers too.
-  std::vector<caf::strong_actor_ptr> actors(known_.size());
-  for (auto& [job, each] : known_) actors[each.number - 1] = std::move(each.self);
   known_.clear();
-  for (caf::strong_actor_ptr& actor : actors) actor.reset();
   sent_.clear();  // new messages may reuse the addresses
 }
 

@@ -85,9 +85,13 @@ Story decide(Shop& shop, Purchase& purchase) {
   return tell_of_charge(shop, purchase, SyncTopic::disputes);
 }
 
-// The shop gives up after three bounces, and it waits for a seller who has nothing left.
+// The shop gives up after three bounces, and it waits for a seller who has nothing left. After a
+// restore, the refund that a cancellation repeats may already have used up the seller's money.
 bool needs_operator(const Shop& shop, const Purchase& purchase, bool is_seller_in_debt) {
-  if (is_seller_in_debt || !purchase.charge) return is_seller_in_debt;
+  const bool is_repeated = shop.restored && shop.books.mode == PayoutMode::held &&
+                           purchase.is_cancelled() && purchase.paying_basket();
+  if (is_seller_in_debt || is_repeated) return true;
+  if (!purchase.charge) return false;
   const auto& refunds = shop.bank.ledger.at(*purchase.charge).refunds;
   return std::ranges::count(refunds, Refund::Status::failed, &RefundReport::status) >= 3;
 }
