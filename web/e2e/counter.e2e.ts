@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Client } from './support/client';
 import { withNode } from './support/house';
 import { inspect } from './support/inspect';
-import { chooseSeats, chooseShow, fill, goTo, press, sees } from './support/season';
+import { chooseSeats, chooseShow, fill, goTo, openTab, press, sees } from './support/season';
 
 const house = withNode();
 
@@ -197,6 +197,8 @@ test('a holder renews at the counter, a taken seat is named, and a return brings
       .getByRole('link')
       .count(),
   ).toBe(1);
+  await page.getByRole('cell', { name: 'Viola Messaline' }).waitFor();
+  expect(await page.getByLabel('Pay by').inputValue()).toBe('2048-06-30');
   await inspect(page, 'counter-renewals');
 
   await goTo(page, 'Box office');
@@ -210,10 +212,26 @@ test('a holder renews at the counter, a taken seat is named, and a return brings
   await sees(page, 'The payment is recorded.');
 
   await press(page, 'Return the season…');
+  await sees(page, '2 tickets go back. The buyer gets $40.00.');
   await page.getByRole('checkbox', { name: 'Give a gift card instead of money' }).check();
   await press(page, 'Take the season back');
   await press(page, 'Yes, take them back');
   await follow(page, 'Open the gift card');
   await expect.poll(() => textOf(page, 'Money')).toContain('Left on the card$40.00');
   await inspect(page, 'counter-card');
+
+  // The box office owes the holders of a cancelled date its share, and their season is no longer sold.
+  await owner.goto(`/shows/${showIds[0]}/manage`);
+  await openTab(page, 'Cancellation');
+  await press(page, 'Cancel the show');
+  await sees(page, 'This date is part of a season');
+  await press(page, 'Yes, cancel the show');
+  await sees(page, /^Cancelled$/);
+  await owner.goto('/office/seasons');
+  await page.getByRole('row', { name: /Last year.*Not sold: a date is cancelled/ }).waitFor();
+  await expect.poll(() => api.send<unknown[]>('GET', '/api/box-office/owed')).toHaveLength(2);
+  await owner.goto('/box-office');
+  await expect
+    .poll(() => textOf(page, 'To pay back'))
+    .toMatch(/(Hamlet|The Seagull) · .*Order [\d-]+ Viola Messaline/);
 });

@@ -101,7 +101,7 @@ test('support corrects the address, the order joins an account, and both tickets
   await support.page.getByLabel('Reason').fill('The buyer called');
   await support.page.getByRole('button', { name: 'Search' }).click();
   await support.page.getByRole('row', { name: guest.email }).getByRole('link').click();
-  await support.page.getByRole('button', { name: 'Correct the address…' }).click();
+  await support.page.getByRole('button', { name: 'Correct the contact…' }).click();
   await support.page.getByLabel('New e-mail address').fill(owner.email);
   await support.page.keyboard.press('Enter');
   await inspect(support.page, 'support');

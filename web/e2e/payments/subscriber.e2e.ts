@@ -31,6 +31,8 @@ const inDays = (days: number): string =>
 const sum = (amounts: number[]): number => amounts.reduce((all, each) => all + each, 0);
 const follow = (page: Page, name: string): Promise<void> =>
   page.getByRole('link', { name, exact: true }).first().click();
+const amountsOn = (page: Page): Promise<string | null> =>
+  page.locator('main dl').first().textContent();
 const orderOn = (page: Page): string => /orders\/(\w+)/.exec(page.url())?.[1] ?? '';
 
 async function arrive(shop: Shop, node: Node, name: string, options = {}): Promise<Visitor> {
@@ -195,6 +197,9 @@ test(
     await victim.kill();
     await challenge.getByRole('button', { name: 'Complete' }).click();
     await page.getByText('The tickets are yours').waitFor({ timeout: 90_000 });
+    await page.getByRole('heading', { level: 1, name: 'Autumn season' }).waitFor();
+    expect(await page.getByRole('article').first().textContent()).toContain('€320.00');
+    await page.reload();
     await openNight(page, 'Faust');
     await page.getByRole('img', { name: 'QR code for Faust' }).first().waitFor();
     await inspect(page, 'subscriber-paid');
@@ -213,7 +218,6 @@ test(
 
     // She exchanges Faust for the gala, which costs 90.00 and a fee of 2.00.
     const difference = 9_000 + 200 - faust;
-    const firstNight = page.url();
     await press(page, 'Exchange tickets');
     await page.getByLabel('Exchange for').selectOption(gala);
     await inspect(page, 'subscriber-exchange');
@@ -226,8 +230,15 @@ test(
     await inspect(page, 'subscriber-difference');
     await pay(page, card_numbers.visa, `Exchange and pay ${euros(difference)}`);
     await page.getByRole('img', { name: 'QR code for Gala' }).first().waitFor();
-    await page.goto(firstNight);
+    await expect
+      .poll(() => amountsOn(page))
+      .toBe(
+        `Total€90.00Your old tickets-${euros(faust)}Kept as a fee€2.00Paid online${euros(difference)}`,
+      );
+    await page.getByRole('link', { name: /^Faust · / }).click();
     await sees(page, '2 tickets were exchanged');
+    await page.getByRole('link', { name: /^Gala · / }).waitFor();
+    await page.getByRole('list', { name: 'Dates' }).getByText('Exchanged').waitFor();
     await page.getByRole('link', { name: /^Credit note/ }).waitFor();
     await inspect(page, 'subscriber-exchanged');
 
@@ -365,6 +376,12 @@ test('a guest pays for two shows at once after a third has closed, and returns a
   await page.getByRole('button', { name: 'Approve' }).waitFor({ state: 'detached' });
   await follow(page, 'Back to the shop');
   await sees(page, 'The tickets are yours');
+  await expect.poll(() => amountsOn(page)).toBe('Total€50.00Paid online€50.00');
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('link', { name: /^Download PDF: Hamlet/ }).click(),
+  ]);
+  expect(file.suggestedFilename()).toMatch(/hamlet/i);
   await inspect(page, 'basket-paid');
   expect(
     [...shop.stripe.ledger.charges.values()].filter(({ paid }) => paid).map(({ amount }) => amount),
@@ -378,11 +395,15 @@ test('a guest pays for two shows at once after a third has closed, and returns a
 
   await follow(page, 'Hamlet');
   await press(page, 'Return for a refund');
+  const returned = page.url();
   await page.getByLabel('As a gift card').check();
   await inspect(page, 'basket-return');
   await press(page, 'Return the ticket');
   await page.getByRole('heading', { name: 'Gift card of €30.00' }).waitFor();
   const code = await page.getByLabel('Gift card code').inputValue();
+  await page.goto(returned);
+  await sees(page, '1 ticket was returned for a gift card');
+  await page.getByRole('link', { name: 'Gift card', exact: true }).waitFor();
   await kim.goto('/gift-cards');
   await fill(page, { 'Gift card code': code });
   await press(page, 'Check the balance');
@@ -439,11 +460,21 @@ test('a holder renews by a link and returns the season whole, and exchanges an o
   await sees(page, 'The ticket is yours');
   expect(await validSeats(theatre, shows[3] ?? '')).toEqual(seat);
   await press(page, 'Return the whole season ticket');
+  await sees(page, 'You return 2 tickets. You get €50.00 back.');
   await inspect(page, 'renewal-return');
   expect(await page.getByRole('button', { name: 'Return for a refund' }).count()).toBe(0);
   await press(page, 'Return all dates');
   await sees(page, 'This ticket is no longer valid');
+  await sees(page, 'The season ticket was returned. You get €50.00 back.');
   await expect.poll(() => shop.stripe.ledger.kept()).toBe(5_000);
+
+  const refund = await inbox.take(ben.email, /^Refund/);
+  await ben.goto(/example(\/orders\/\S+)/.exec(refund.text)?.[1] ?? '');
+  await page.getByRole('heading', { name: 'Your refund' }).waitFor();
+  await page.getByRole('link', { name: 'Nora', exact: true }).waitFor();
+  expect(await amountsOn(page)).toBe('Returned tickets€50.00Goes back to you€50.00');
+  expect(await page.getByRole('main').getByRole('alert').count()).toBe(0);
+  await inspect(page, 'renewal-refund');
 
   // A night is worth 25.00. The matinee costs 10.00, and the fee is 1.00.
   await page.goto(autumn);
@@ -460,6 +491,13 @@ test('a holder renews by a link and returns the season whole, and exchanges an o
   await page.goto(autumn);
   await sees(page, '1 ticket was exchanged');
   await page.getByRole('link', { name: /^Credit note/ }).waitFor();
+  await sees(page, '€24.00 was credited for the exchange. €14.00 of it was refunded.');
   await inspect(page, 'renewal-exchanged');
+  await ben.goto('/my-tickets');
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'Season: \u2068Autumn season' })
+    .filter({ hasText: 'Exchanged' })
+    .waitFor();
   expect(ben.problems).toEqual([]);
 });

@@ -50,7 +50,10 @@ export async function buyerPlaces(venue: Client, buyer: Client): Promise<Place[]
   const { orderId } = await buyer.send<{ orderId: string }>('POST', `/api${season}/orders`, {
     items,
   });
-  await buyer.send('POST', '/api/baskets', { orders: [{ id: orderId }], token: 'tok_visa' });
+  const basket = await buyer.send<{ orderId: string }>('POST', '/api/baskets', {
+    orders: [{ id: orderId }],
+    token: 'tok_visa',
+  });
   const unpaid = await buyer.send('POST', '/api/orders', { showId: first.id, items });
   return [
     {
@@ -68,7 +71,14 @@ export async function buyerPlaces(venue: Client, buyer: Client): Promise<Place[]
       then: async (page) => {
         await press(page, 'Exchange tickets');
         await press(page, 'Return the whole season ticket');
+        await sees(page, 'You return');
       },
+    },
+    {
+      name: 'basket-paid',
+      who: 'subscriber',
+      path: `/orders/${basket.orderId}`,
+      shows: 'Download all as PDF',
     },
     {
       name: 'basket',

@@ -25,13 +25,14 @@ interface Props {
   run: (values: Values) => Promise<unknown>;
   done?: string; // shown after success
   look?: ButtonLook;
+  keepsValues?: boolean; // for a command that is often repeated
   confirm?: Question | ((values: Values) => Question); // asked before a command that cannot be undone
 }
 
-export function CommandForm({ label, fields, run, done, look = 'primary', confirm }: Props): ReactNode {
+export function CommandForm({ label, fields, run, done, look = 'primary', keepsValues = false, confirm }: Props): ReactNode {
   const [values, setValues] = useState<Values>({});
   const [faults, setFaults] = useState<Record<string, string | undefined>>();
-  const { mutate, error, isPending, isSuccess } = useMutation({ mutationFn: run, onSuccess: () => setValues({}) });
+  const { mutate, error, isPending, isSuccess } = useMutation({ mutationFn: run, onSuccess: () => setValues(keepsValues ? values : {}) });
   const code = useCodeField(error, isSuccess);
   const [isAsking, setAsking] = useState(false);
   const submit = useRef<HTMLButtonElement>(null);

@@ -4,14 +4,15 @@ import type { ReactNode } from 'react';
 import { guestToken } from '@/lib/guest';
 import { ErrorNotice } from './Notice';
 
-export function OwnFile({ href, children }: { href: string; children: ReactNode }): ReactNode {
-  const { mutate, error } = useMutation({ mutationFn: async () => (await import('@/lib/download')).saveFile(href, { Authorization: `Bearer ${guestToken()}` }) });
+/** `orderId` names the order whose token a guest sends, if it is not the one whose page is open. */
+export function OwnFile({ href, orderId, children }: { href: string; orderId?: string; children: ReactNode }): ReactNode {
+  const { mutate, error } = useMutation({ mutationFn: async () => (await import('@/lib/download')).saveFile(href, { Authorization: `Bearer ${guestToken(orderId)}` }) });
   return (
     <>
       <a
         href={href}
         onClick={(event) => {
-          if (!guestToken()) return;
+          if (!guestToken(orderId)) return;
           event.preventDefault();
           mutate();
         }}

@@ -22,6 +22,8 @@ interface Props {
   ticketIds?: string[];
   label: string;
   close: () => void;
+  /** Gets the amount of a season that was returned for money. */
+  onReturned?: (amount: number) => void;
   /** Says what the return means, given the buyer's choice. */
   children: (isGiftCard: boolean) => ReactNode;
 }
@@ -44,6 +46,7 @@ export function ReturnForm({
   ticketIds,
   label,
   close,
+  onReturned,
   children,
 }: Props): ReactNode {
   const client = useQueryClient();
@@ -51,24 +54,26 @@ export function ReturnForm({
   const [giftCard, setGiftCard] = useState(false);
   const [page] = useState(window.location.pathname);
   const { mutate, error, isPending } = useMutation({
-    mutationFn: async (): Promise<string | undefined> => {
+    mutationFn: async (): Promise<Schemas['Return'] | undefined> => {
       if (ticketIds && !giftCard) return refundTickets(orderId, ticketIds).then(() => undefined);
       const path = `/api/orders/${orderId}/returns`;
-      const { giftCardId, token } = await once<Schemas['Return']>(
+      const result = await once<Schemas['Return']>(
         `return:${orderId}`,
         path,
         { ticketIds, giftCard },
         { bearer: guestToken(orderId) },
       );
-      if (giftCardId) keepGuestToken(giftCardId, token);
-      return giftCardId;
+      keepGuestToken(result.basketId, guestToken(orderId));
+      if (result.giftCardId) keepGuestToken(result.giftCardId, result.token);
+      return result;
     },
     onSettled: () => void client.invalidateQueries({ queryKey: keys.orders }),
     // The feed may remove this form before the answer comes, so the page tells whether the user has left.
-    onSuccess: (giftCardId) => {
+    onSuccess: (result) => {
       close();
-      if (!giftCardId) announce(t`The ticket was returned. The refund is on its way.`);
-      else if (window.location.pathname === page) navigate(`/orders/${giftCardId}`);
+      if (!result) announce(t`The ticket was returned. The refund is on its way.`);
+      else if (!result.giftCardId) onReturned?.(result.amount);
+      else if (window.location.pathname === page) navigate(`/orders/${result.giftCardId}`);
     },
   });
   return (

@@ -4,7 +4,7 @@ import { serverNow } from './clock';
 import { day_ms } from './format';
 import type { Order } from './schema';
 import { useCurrentUser } from './session';
-import { readStored, writeStored } from './storage';
+import { readStored, removeStored, writeStored } from './storage';
 
 export interface BasketEntry {
   id: string;
@@ -12,6 +12,11 @@ export interface BasketEntry {
   userId: string | null; // null for a guest's order
   until: string;
   state: 'open' | 'paid' | 'ended';
+}
+
+export interface GiftCardUse {
+  code: string;
+  amount?: number; // the most that is taken from it
 }
 
 const storage_name = 'usher:basket';
@@ -46,9 +51,21 @@ export function addToBasket(entry: Omit<BasketEntry, 'state'>): void {
 export const removeFromBasket = (orderId: string): void =>
   keep(entries().filter(({ id }) => id !== orderId));
 
-/** Brings the order's entry up to date, if it has one. */
+const cardsName = (orderId: string): string => `usher:gift-cards:${orderId}`;
+
+/** The gift cards that were applied to the payment which begins with this order. Only the tab knows them. */
+export const appliedGiftCards = (orderId: string): GiftCardUse[] =>
+  readStored<GiftCardUse[]>('session', cardsName(orderId)) ?? [];
+
+export function keepGiftCards(orderId: string, giftCards: GiftCardUse[]): void {
+  if (giftCards.length > 0) writeStored('session', cardsName(orderId), giftCards);
+  else removeStored('session', cardsName(orderId));
+}
+
+/** Brings the order's entry up to date, if it has one, and forgets the gift cards of an order that has ended. */
 export function noteInBasket({ id, status, expiresAt: until }: Order): void {
   const state = status === 'complete' ? 'paid' : status === 'cancelled' ? 'ended' : 'open';
+  if (state !== 'open') keepGiftCards(id, []);
   const all = entries();
   if (all.some((each) => each.id === id && (each.state !== state || each.until !== until)))
     keep(all.map((each) => (each.id === id ? { ...each, state, until } : each)));

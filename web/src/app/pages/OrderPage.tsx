@@ -5,6 +5,7 @@ import { Page } from '@/components/Page';
 import { orderQuery } from '@/features/orders/api';
 import { GuestOrder } from '@/features/orders/GuestOrder';
 import { OrderView } from '@/features/orders/OrderView';
+import { isBasket } from '@/features/orders/summary';
 import { useSale } from '@/features/orders/useSale';
 import { guestToken, keepGuestToken } from '@/lib/guest';
 import { useLinkToken } from '@/lib/linkToken';
@@ -14,6 +15,7 @@ import { SignedIn } from './SignedIn';
 
 const OrderTickets = lazy(async () => ({ default: (await patiently(() => import('@/features/admission/Passes'))).OrderTickets }));
 const GiftCardOrder = lazy(async () => ({ default: (await patiently(() => import('./GiftCardOrder'))).GiftCardOrder }));
+const BasketOrder = lazy(async () => ({ default: (await patiently(() => import('@/features/orders/basket/BasketOrder'))).BasketOrder }));
 
 const replaced: Record<string, string | undefined> = {};
 
@@ -39,9 +41,10 @@ export function OrderPage({ id }: { id: string }) {
 
 function Content({ id }: { id: string }): ReactNode {
   const order = useQuery(orderQuery(id)).data;
+  if (order && isBasket(order)) return <BasketOrder order={order} />;
   return order?.giftCard ? <GiftCardOrder order={order} /> : <OrderView id={id} codes={(paid, onLoaded) => <NamedTickets order={paid} onLoaded={onLoaded} />} />;
 }
 
 function NamedTickets({ order, onLoaded }: { order: Order; onLoaded: (passes: Pass[]) => void }): ReactNode {
-  return <OrderTickets orderId={order.id} version={order.version} isSeason={order.seasonId !== undefined} answers={useSale(order)?.answers} onLoaded={onLoaded} />;
+  return <OrderTickets orderId={order.id} version={order.version} answers={useSale(order)?.answers} onLoaded={onLoaded} />;
 }

@@ -38,6 +38,19 @@ test('the box office refunds its own sale at the counter, and corrects its conta
   expect(screen.queryByRole('button', { name: 'Send the tickets again…' })).toBeNull();
 });
 
+test('an order’s mail includes that of the basket which paid it', async () => {
+  const venue = venueFor('box_office');
+  const basketId = addCounterSale(venue, { items: [], basket: { excess: 0, parts: [] } }).orderId;
+  const sale = addCounterSale(venue, { basketId });
+  const page = serveOrder(venue.server, sale);
+  const sent = (kind: string, day: number) => ({ mail: [{ id: kind, kind, queuedAt: `2026-06-0${day}T12:00:00.000Z`, outcome: 'sent' }] });
+  answer(venue.server, `GET /api/orders/${basketId}/mail`, sent('basket_confirmation', 1));
+  answer(venue.server, `GET /api/orders/${sale.orderId}/mail`, sent('tickets_redirected', 2));
+  venue.open(page);
+  const list = await screen.findByRole('list', { name: 'Mail about this order' });
+  await expect.poll(() => list.textContent).toMatch(/Notice to the former address · Sent.*Tickets · Sent/);
+});
+
 test('the box office can move an online buyer, but cannot refund or print the order', async () => {
   const { server, user, path } = await openOrder('box_office', { boxOffice: undefined });
   await user.click(await button('Move to other seats…'));

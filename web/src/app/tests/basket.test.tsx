@@ -1,5 +1,5 @@
 // Paying through a basket: several orders, gift cards, exchanges and seasons.
-import { screen, waitFor, within } from '@testing-library/react';
+import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import { addToBasket } from '@/lib/basket';
 import { keepGuestToken } from '@/lib/guest';
@@ -206,3 +206,47 @@ test.each([
     );
   },
 );
+
+test.each(['/basket', '/orders/ID'])(
+  'a gift card stays applied when %s is loaded again, and is forgotten once paid',
+  async (page) => {
+    const path = page.replace('ID', putAside(reserve('Faust', 30)).id);
+    const before = openPage(path, server);
+    await before.user.click(await screen.findByRole('button', { name: 'Use a gift card' }));
+    await before.user.type(await screen.findByLabelText('Gift card code'), `${good_code}{Enter}`);
+    await screen.findByRole('button', { name: 'Pay $5.00' });
+    cleanup();
+
+    const { user } = openPage(path, server);
+    const pay = await screen.findByRole('button', { name: 'Pay $5.00' });
+    const quotes = sentTo('/api/baskets/quotes').length;
+    await user.click(pay);
+    await screen.findByText(/^(The tickets are|It is) yours$/);
+    expect(sentTo('/api/baskets/quotes')).toHaveLength(quotes);
+    await waitFor(() => expect(JSON.stringify({ ...sessionStorage })).not.toContain(good_code));
+  },
+);
+
+test('a basket’s own page has its orders, how it was paid, and what was refunded', async () => {
+  const faust = reserve('Faust', 30, { status: 'complete' });
+  const basket = server.addOrder(server.addTicket(), { status: 'complete', tickets: [] });
+  const parts: Schemas['BasketPart'][] = [
+    { kind: 'order', orderId: faust.id, amount: 30, returned: 10 },
+    { kind: 'gift_card', orderId: newId(), amount: 25, returned: 10 },
+  ];
+  answer(
+    server,
+    `GET /api/orders/${basket.id}/payment`,
+    saleOf(basket, { items: [], total: 5, basket: { excess: 0, parts } }),
+  );
+  openPage(`/orders/${basket.id}`, server);
+  expect(await rowOf('Faust')).toHaveTextContent('$10.00 of it was refunded.');
+  expect(screen.getByRole('main')).toHaveTextContent(
+    'Total$30.00From gift cards-$25.00Paid online$5.00',
+  );
+  expect(screen.getByRole('link', { name: 'Download all as PDF' })).toHaveAttribute(
+    'href',
+    `/api/orders/${basket.id}/tickets.pdf`,
+  );
+  expect(server.requests(`GET /api/orders/${basket.id}/tickets`)).toEqual([]);
+});

@@ -59,8 +59,8 @@ function PassList({ passes, answers }: { passes: Pass[]; answers?: Sale['answers
   );
 }
 
-/** `version` is the order's, so that a refund or a resale shows at once. A season's tickets are not returned singly. */
-export function OrderTickets({ orderId, version, isSeason = false, answers, onLoaded }: { orderId: string; version?: number; isSeason?: boolean; answers?: Sale['answers']; onLoaded?: (passes: Pass[]) => void }): ReactNode {
+/** `version` is the order's, so that a refund or a resale shows at once. */
+export function OrderTickets({ orderId, version, answers, onLoaded }: { orderId: string; version?: number; answers?: Sale['answers']; onLoaded?: (passes: Pass[]) => void }): ReactNode {
   const { data, failureReason } = usePasses(orderId, version);
   useEffect(() => {
     if (data) onLoaded?.(data);
@@ -70,7 +70,7 @@ export function OrderTickets({ orderId, version, isSeason = false, answers, onLo
   if (passes.length === 0) return <ErrorNotice error={failureReason} />;
   return (
     <section className={css.stack} aria-label={t`Ticket codes`}>
-      <PassList passes={isSeason ? passes.map((pass) => ({ ...pass, returnTerms: undefined })) : passes} answers={answers} />
+      <PassList passes={passes} answers={answers} />
       {passes.filter((pass) => pass.code).length > 1 && <OwnFile href={`/api/orders/${orderId}/tickets.pdf`}>{t`Download all as PDF`}</OwnFile>}
     </section>
   );

@@ -1,13 +1,13 @@
 // What was mailed about an order, sending its tickets again, and correcting a guest's address.
 import { t } from '@lingui/core/macro';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { AddressCorrection } from '@/components/AddressCorrection';
 import { CommandForm } from '@/components/CommandForm';
 import { Disclosure } from '@/components/Disclosure';
 import { ErrorNotice } from '@/components/Notice';
 import css from '@/components/office.module.css';
-import { send } from '@/lib/api';
+import { type Options, send } from '@/lib/api';
 import { formatDateTime } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
@@ -31,6 +31,10 @@ const kindNames = (): Record<string, string> => ({
   voided: t`Tickets voided`,
   ticket_voided: t`Tickets voided`,
   order_claimed: t`Added to an account`,
+  tickets_redirected: t`Notice to the former address`,
+  reservation: t`Reservation`,
+  payment_reminder: t`Reminded to pay`,
+  reservation_lapsed: t`Time ran out`,
   handover_lost: t`Tickets`,
   resale_lost: t`Resale undone`,
   resale_reverted: t`Resale undone`,
@@ -39,6 +43,16 @@ const kindNames = (): Record<string, string> => ({
 function stateOf({ outcome }: Mail): string {
   if (!outcome) return t`Waiting to be sent`;
   return outcome === 'sent' ? t`Sent` : outcome === 'obsolete' ? t`Not needed` : t`Not delivered`;
+}
+
+function useMail(orderId: string | undefined, by: Options): UseQueryResult<{ mail: Mail[]; sellerEmail?: string }> {
+  return useQuery({
+    queryKey: [...keys.order(orderId ?? ''), 'mail'],
+    queryFn: async () => (await send<{ mail: Mail[]; sellerEmail?: string }>('GET', `/api/orders/${orderId}/mail`, by)).data,
+    enabled: orderId !== undefined,
+    refetchInterval: ({ state }) => state.data?.mail.some(({ outcome }) => !outcome) === true && 2_000,
+    gcTime: 0,
+  });
 }
 
 interface Props {
@@ -52,12 +66,10 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
   const { sendsMail } = useShop();
   const path = `/api/orders/${sale.orderId}`;
   const by = operator ? { bearer: operator.token, actsFor: null } : {};
-  const { data, error } = useQuery({
-    queryKey: [...keys.order(sale.orderId), 'mail'],
-    queryFn: async () => (await send<{ mail: Mail[]; sellerEmail?: string }>('GET', `${path}/mail`, by)).data,
-    refetchInterval: ({ state }) => state.data?.mail.some(({ outcome }) => !outcome) === true && 2_000,
-    gcTime: 0,
-  });
+  const { data, error } = useMail(sale.orderId, by);
+  // One mail of the basket confirms all the orders that it paid.
+  const ofBasket = useMail(sale.basketId, by);
+  const mails = [...(data?.mail ?? []), ...(ofBasket.data?.mail ?? [])].sort((a, b) => b.queuedAt.localeCompare(a.queuedAt));
   async function post(what: 'mail' | 'address', email?: string): Promise<void> {
     await once(`${what}:${sale.orderId}`, `${path}/${what}`, { email, reason: operator?.reason }, by);
     await client.invalidateQueries({ queryKey: keys.orders });
@@ -66,10 +78,10 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
   const mayCorrect = operator ? sale.guest !== undefined || Boolean(sale.boxOffice) : sale.guest === true;
   return (
     <>
-      <ErrorNotice error={error} />
-      {data?.mail.length === 0 && <p className="soft">{t`No mail has been sent.`}</p>}
+      <ErrorNotice error={error ?? ofBasket.error} />
+      {data && (!sale.basketId || ofBasket.data) && mails.length === 0 && <p className="soft">{t`No mail has been sent.`}</p>}
       <ul className={css.small} aria-label={t`Mail about this order`}>
-        {data?.mail.map((mail) => (
+        {mails.map((mail) => (
           <li key={mail.id}>{[formatDateTime(new Date(mail.queuedAt)), kindNames()[mail.kind] ?? mail.kind.replaceAll('_', ' '), stateOf(mail), mail.outcome !== 'sent' && mail.outcome !== 'obsolete' && mail.error].filter(Boolean).join(' · ')}</li>
         ))}
       </ul>
@@ -78,7 +90,7 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
         <Disclosure
           items={[
             sale.orderStatus === 'complete' && hasAddress && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={() => post('mail')} done={t`The mail is on its way.`} /> },
-            mayCorrect && { label: t`Correct the address…`, form: () => <AddressCorrection run={(email) => post('address', email)} /> },
+            mayCorrect && { label: t`Correct the contact…`, form: () => <AddressCorrection run={(email) => post('address', email)} /> },
           ]}
         />
       )}

@@ -15,6 +15,7 @@ import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
 import { readStored, writeStored } from '@/lib/storage';
 import { orderQuery } from './api';
+import { isBasket } from './summary';
 import { useSale } from './useSale';
 import css from './OrderView.module.css';
 
@@ -28,7 +29,7 @@ export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: str
   const { sendsMail } = useShop();
   const { data: order, error } = useQuery(orderQuery(id));
   const [claims, setClaims] = useState(() => isLinked || readStored<string>('session', wish_name) === id);
-  const isPaid = order?.status === 'complete';
+  const isPaid = order?.status === 'complete' && !isBasket(order);
   const claim = useQuery({
     queryKey: ['claim', id],
     queryFn: () => send('POST', `/api/orders/${id}/claim`, { body: { token: guestToken() } }),
@@ -65,7 +66,7 @@ export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: str
   }
   return (
     <>
-      {order && (
+      {order && !isBasket(order) && (
         <Contact order={order}>
           {isPaid && (user ? <Button look="quiet" onClick={() => setClaims(true)}>{t`Add it to my account`}</Button> : <ButtonLink look="quiet" to={wayIn()} onClick={() => writeStored('session', wish_name, id)}>{t`Add it to my account`}</ButtonLink>)}
         </Contact>

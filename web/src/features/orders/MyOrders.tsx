@@ -6,12 +6,13 @@ import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page'
 import { TicketPaper } from '@/components/TicketPaper';
 import { useMore } from '@/components/useMore';
 import { useRemaining } from '@/lib/clock';
-import { clockText } from '@/lib/format';
+import { clockText, isolated } from '@/lib/format';
 import { useLocation } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { occasionText } from '@/lib/occasion';
 import { myOrdersQuery } from './api';
-import { hasNoTicketLeft, isFree, lossOf, totalOf } from './summary';
+import { hasNoTicketLeft, isAllExchanged, isFree, lossOf, totalOf } from './summary';
+import { useSale } from './useSale';
 import css from './OrderView.module.css';
 import { disputeStates, refundStates } from '@/lib/saleStates';
 
@@ -94,8 +95,10 @@ function Row({ order }: { order: Order }) {
   const left_ms = useRemaining(order.status === 'created' ? order.expiresAt : null);
   const { id, title } = order.ticket;
   const isVoid = order.status === 'cancelled' || hasNoTicketLeft(order);
+  const isExchanged = isAllExchanged(useSale(order, order.showId !== undefined && hasNoTicketLeft(order)), order);
   const stamp =
-    isVoid ? { text: t`Void` }
+    isExchanged ? { text: t`Exchanged`, tone: 'quiet' as const }
+    : isVoid ? { text: t`Void` }
     : order.status === 'complete' && order.test ? { text: t`Test`, tone: 'quiet' as const }
     : order.status === 'complete' ? { text: isFree(order) ? t`Free` : t`Paid`, tone: 'good' as const }
     : null;
@@ -113,9 +116,10 @@ function Row({ order }: { order: Order }) {
       />
       <div className={css.facts}>
         <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
-          {stateOf(order)}
+          {isExchanged ? t`Exchanged` : stateOf(order)}
         </p>
-        {order.refundStatus && <p className="soft">{refundOf(order, order.refundStatus)}</p>}
+        {order.seasonName && <p className="soft">{t`Season: ${{ name: isolated(order.seasonName) }}`}</p>}
+        {order.refundStatus && !isExchanged && <p className="soft">{refundOf(order, order.refundStatus)}</p>}
         {order.disputeStatus && <p className="soft">{disputeStates()[order.disputeStatus]}</p>}
         {left_ms > 0 && <p className="soft">{t`${{ time: clockText(left_ms) }} left`}</p>}
       </div>

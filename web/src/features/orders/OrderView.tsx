@@ -11,14 +11,15 @@ import { noteInBasket } from '@/lib/basket';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { occasionText } from '@/lib/occasion';
+import { occasionText, seasonText } from '@/lib/occasion';
 import { patiently } from '@/lib/patiently';
 import { orderHistoryQuery, orderQuery } from './api';
 import { reasonText } from './declines';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
-import { hasNoTicketLeft, isFree, isUnpaid, lastAttempt, lastDecline, lossOf, totalOf, wasLost } from './summary';
+import { hasNoTicketLeft, isAllExchanged, isFree, isUnpaid, lastAttempt, lastDecline, lossOf, totalOf, wasLost } from './summary';
 import { UnpaidHead } from './UnpaidHead';
+import { useSale } from './useSale';
 import css from './OrderView.module.css';
 
 const eventNames = () => ({
@@ -82,6 +83,11 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
   useDocumentTitle(order && t`Order: ${{ title: order.ticket.title }}`);
   useEffect(() => order && noteInBasket(order), [order]);
+  const [seenUnpaid, setSeenUnpaid] = useState<string>();
+  if (seenUnpaid !== id) {
+    const now = order && isUnpaid(order) ? id : undefined;
+    if (now !== seenUnpaid) setSeenUnpaid(now);
+  }
 
   if (!order) {
     return query.failureReason ? (
@@ -95,21 +101,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const ownPasses = passes.filter((pass) => pass.orderId === order.id);
   return (
     <>
-      {isOpen ? (
-        <UnpaidHead order={order} />
-      ) : (
-        <TicketPaper
-          hero
-          hasSerial={false}
-          id={order.ticket.id}
-          title={order.ticket.title}
-          occasion={occasionText(order.show)}
-          price={totalOf(order)}
-          state={order.status === 'cancelled' || hasNoTicketLeft(order) ? 'void' : 'open'}
-          stamp={expired && history.length === 0 ? null : stampOf(order, expired)}
-          note={wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
-        />
-      )}
+      {isOpen ? <UnpaidHead order={order} /> : <Paper order={order} expired={expired} history={history} isJustPaid={seenUnpaid === id} />}
       <div className={css.split}>
         <div className={css.side}>
           <Stage order={order} expired={expired} history={history} passes={ownPasses} />
@@ -119,12 +111,34 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
           <Suspense fallback={null}>{(order.status === 'complete' || (order.paysLater === true && !isOpen) || history.some(({ event }) => event === 'refund_changed' || event === 'refund_due')) && <AfterSale order={order} />}</Suspense>
         </div>
         <div className={css.side}>
-          <Suspense fallback={null}>{order.seasonId && <SeasonNights order={order} />}</Suspense>
+          <Suspense fallback={null}>{order.seasonId && <SeasonNights key={order.seasonId} order={order} />}</Suspense>
           {isOpen && !order.seasonId && <OrderSeats order={order} />}
           <OrderTrail order={order} history={history} />
         </div>
       </div>
     </>
+  );
+}
+
+/** A buyer who has just paid for a season sees the whole of it, and not the one night whose page this is. */
+function Paper({ order, expired, history, isJustPaid }: Omit<OutcomeProps, 'passes'> & { isJustPaid: boolean }) {
+  const isGone = hasNoTicketLeft(order);
+  const isNewSeason = isJustPaid && order.seasonId !== undefined && !isGone;
+  const sale = useSale(order, isNewSeason || isGone);
+  const season = isNewSeason ? sale?.season : undefined;
+  const stamp = isAllExchanged(sale, order) ? { text: t`Exchanged`, tone: 'quiet' as const } : stampOf(order, expired);
+  return (
+    <TicketPaper
+      hero
+      hasSerial={false}
+      id={order.ticket.id}
+      title={season?.name ?? order.ticket.title}
+      occasion={season ? seasonText(season.orderIds.length) : occasionText(order.show)}
+      price={season?.total ?? totalOf(order)}
+      state={order.status === 'cancelled' || isGone ? 'void' : 'open'}
+      stamp={expired && history.length === 0 ? null : stamp}
+      note={wasLost(history) ? t`Lost order` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
+    />
   );
 }
 
@@ -143,7 +157,7 @@ function outcomeOf(order: Order, expired: boolean): string | null {
       return isFree(order) ? null : t`Charging the card.`;
     case 'complete':
       if (hasNoTicketLeft(order)) return lossOf(order).body;
-      return isFree(order) ? t`The order is confirmed.` : t`Payment received. ${{ title: order.ticket.title }} now belongs to you.`;
+      return isFree(order) ? t`The order is confirmed.` : t`Payment received. ${{ title: order.seasonName ?? order.ticket.title }} now belongs to you.`;
     case 'cancelled':
       return expired ? t`The order has expired.` : t`The order has been cancelled.`;
   }

@@ -5,7 +5,7 @@ import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { guestToken } from '@/lib/guest';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { hasNoTicketLeft, isFree, isShowTakenDown, lossOf, wasExchanged, wasLost } from './summary';
+import { hasNoTicketLeft, isAllExchanged, isFree, isShowTakenDown, lossOf, wasLost } from './summary';
 import { useSale } from './useSale';
 
 const endings = () => ({ by_seller: t`The seller ended the reservation`, by_operator: t`The operator ended the reservation` } as Record<string, string>);
@@ -30,7 +30,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   const isPaid = order.status === 'complete';
   const isLost = isPaid ? hasNoTicketLeft(order) : order.showCancelled;
   const sale = useSale(order, isPaid);
-  const isExchanged = order.tickets?.every(({ id }) => wasExchanged(sale, id));
+  const isExchanged = isAllExchanged(sale, order);
   const change = isExchanged ? { title: t`Exchanged`, body: t`Your code is no longer valid.` } : isLost ? lossOf(order) : isPaid && handoverOf(passes);
   if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
   if (isPaid) {

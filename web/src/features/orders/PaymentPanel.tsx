@@ -8,6 +8,7 @@ import { ErrorNotice, focusOutcome, Notice } from '@/components/Notice';
 import { ProofOffer, useProofHelps } from '@/components/ProveAddress';
 import { TermsNote } from '@/components/TermsNote';
 import { isTransient } from '@/lib/api';
+import { appliedGiftCards } from '@/lib/basket';
 import { useRemaining } from '@/lib/clock';
 import { keys } from '@/lib/keys';
 import { patiently } from '@/lib/patiently';
@@ -29,7 +30,7 @@ const PendingPayment = lazy(async () => ({ default: (await patiently(() => impor
 const BasketPayment = lazy(async () => ({ default: (await patiently(() => import('./basket/BasketPayment'))).BasketPayment }));
 
 export function PaymentPanel({ order, declined }: { order: Order; declined: Declined | null }): ReactNode {
-  const [usesGiftCard, setUsesGiftCard] = useState(false);
+  const [usesGiftCard, setUsesGiftCard] = useState(() => appliedGiftCards(order.id).length > 0);
   if (!order.needsBasket && !usesGiftCard) return <PlainPayment order={order} declined={declined} onGiftCard={() => setUsesGiftCard(true)} />;
   return (
     <BasketPayment orders={[order]} asksForCode={usesGiftCard} option={order.seasonId !== undefined && <BasketOptions order={order} />}>

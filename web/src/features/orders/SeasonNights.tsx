@@ -1,10 +1,11 @@
 // All nights of the season that an order belongs to, and the way to return it.
 import { t } from '@lingui/core/macro';
 import { useQueries } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Disclosure } from '@/components/Disclosure';
+import { Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
-import { ReturnForm } from '@/components/ReturnForm';
+import { useAnnounced } from '@/lib/announce';
 import { serverNow } from '@/lib/clock';
 import { money } from '@/lib/format';
 import { occasionText, seasonText } from '@/lib/occasion';
@@ -14,8 +15,9 @@ import { useShowOf } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { orderQuery } from './api';
 import css from './OrderView.module.css';
-import { hasNoTicketLeft, isBefore, totalOf } from './summary';
-import { useSeasonOf } from './useSale';
+import { SeasonReturn } from './SeasonReturn';
+import { hasNoTicketLeft, isAllExchanged, isBefore, totalOf } from './summary';
+import { useSale, useSeasonOf } from './useSale';
 
 const startOf = ({ show }: Order): number => Date.parse(show?.startsAtUtc ?? '') || 0;
 
@@ -35,14 +37,16 @@ export function SeasonNights({ order }: { order: Order }): ReactNode {
   const next = useShowOf(
     nights.find((night) => night.status === 'complete' && !hasNoTicketLeft(night))?.showId,
   );
+  const [refund, setRefund] = useState<number>();
+  const returned =
+    refund === undefined
+      ? null
+      : t`The season ticket was returned. You get ${{ amount: money(refund, currency) }} back.`;
+  useAnnounced(returned);
   if (!season) return null;
   const whole = t`Return the whole season ticket`;
   const form = (close: () => void): ReactNode => (
-    <ReturnForm orderId={order.id} showId={order.showId} label={t`Return all dates`} close={close}>
-      {() => (
-        <p>{t`A season ticket can only be returned whole. All its codes stop working, and the seller keeps any return fee. This cannot be undone.`}</p>
-      )}
-    </ReturnForm>
+    <SeasonReturn order={order} close={close} onReturned={setRefund} />
   );
   return (
     <Panel>
@@ -64,7 +68,7 @@ export function SeasonNights({ order }: { order: Order }): ReactNode {
                 {night.showCancelled ? (
                   <small>{t`The show is cancelled`}</small>
                 ) : (
-                  hasNoTicketLeft(night) && <small>{t`No longer valid`}</small>
+                  hasNoTicketLeft(night) && <Loss night={night} />
                 )}
               </span>
               <data value={totalOf(night)}>{money(totalOf(night), currency)}</data>
@@ -76,6 +80,11 @@ export function SeasonNights({ order }: { order: Order }): ReactNode {
           <strong>{money(season.total, currency)}</strong>
         </div>
       </div>
+      {returned && (
+        <Notice tone="good" outcome>
+          {returned}
+        </Notice>
+      )}
       <Disclosure
         items={[
           next !== undefined &&
@@ -84,4 +93,9 @@ export function SeasonNights({ order }: { order: Order }): ReactNode {
       />
     </Panel>
   );
+}
+
+function Loss({ night }: { night: Order }): ReactNode {
+  const sale = useSale(night);
+  return sale && <small>{isAllExchanged(sale, night) ? t`Exchanged` : t`No longer valid`}</small>;
 }

@@ -9,6 +9,8 @@ export const totalOf = (order: Order): number => order.total ?? order.ticket.pri
 
 export const isFree = (order: Order): boolean => totalOf(order) === 0;
 
+export const isBasket = ({ tickets, giftCard, showId }: Order): boolean => tickets?.length === 0 && !giftCard && !showId;
+
 export const isUnpaid = ({ status }: Order): boolean => status === 'created' || status === 'awaiting:payment';
 
 /** The order was paid, and all its tickets have been refunded or resold since. */
@@ -54,3 +56,5 @@ export const exchangesOf = (sale: Sale | undefined): Schemas['Contribution'][] =
   sale?.contributions?.filter(({ pending, amount, returned }) => !pending && (returned === 0 || returned < amount)) ?? [];
 
 export const wasExchanged = (sale: Sale | undefined, ticketId: string): boolean => exchangesOf(sale).some(({ ticketIds }) => ticketIds.includes(ticketId));
+
+export const isAllExchanged = (sale: Sale | undefined, { tickets = [] }: Order): boolean => tickets.length > 0 && tickets.every(({ id }) => wasExchanged(sale, id));

@@ -1,4 +1,4 @@
-import { skipToken, useQuery } from '@tanstack/react-query';
+import { queryOptions, skipToken, useQuery } from '@tanstack/react-query';
 import { send } from '@/lib/api';
 import { guestToken, keepGuestToken } from '@/lib/guest';
 import { keys } from '@/lib/keys';
@@ -8,7 +8,7 @@ const invoice_poll_ms = 1_000;
 const invoice_polls_max = 20; // a later invoice comes with the order's next version
 const basket_poll_ms = 2_000; // a basket can ask for a challenge or be declined without a change to its orders
 
-async function readSale(id: string, bearer: string | undefined, signal: AbortSignal): Promise<Sale> {
+export async function readSale(id: string, bearer: string | undefined, signal: AbortSignal): Promise<Sale> {
   const { data: sale } = await send<Sale>('GET', `/api/orders/${id}/payment`, { signal, fresh: true, own: true, bearer });
   // A guest's link to one night of a season opens them all.
   const { orderIds = [], tokens = [] } = sale.season ?? {};
@@ -16,11 +16,13 @@ async function readSale(id: string, bearer: string | undefined, signal: AbortSig
   return sale;
 }
 
+export const saleQuery = ({ id, version }: Order) =>
+  queryOptions({ queryKey: [...keys.order(id), 'payment', version], queryFn: ({ signal }) => readSale(id, guestToken(id), signal) });
+
 /** The payment of the buyer's own order. It is read again whenever the order's version changes. */
-export function useSale({ id, version }: Order, enabled = true): Sale | undefined {
+export function useSale(order: Order, enabled = true): Sale | undefined {
   return useQuery({
-    queryKey: [...keys.order(id), 'payment', version],
-    queryFn: ({ signal }) => readSale(id, guestToken(id), signal),
+    ...saleQuery(order),
     enabled,
     placeholderData: (previous) => previous,
     refetchInterval: ({ state }) => state.data?.invoicePending === true && state.dataUpdateCount < invoice_polls_max && invoice_poll_ms,

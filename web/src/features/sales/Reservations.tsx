@@ -1,6 +1,7 @@
 // The orders that wait for their payment, with the earliest deadline first.
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
+import { BuyerName } from '@/components/BuyerName';
 import { DataTable } from '@/components/DataTable';
 import { Loading, NextPage } from '@/components/Loading';
 import { Section } from '@/components/Page';
@@ -43,7 +44,12 @@ export function Reservations(): ReactNode {
                   <Link to={`/office/orders/${orderId}`}>{orderNumber}</Link>
                 ),
               },
-              { header: t`Name`, cell: ({ contact }) => <bdi>{contact?.name}</bdi> },
+              {
+                header: t`Name`,
+                cell: ({ orderId, contact }) => (
+                  <BuyerName orderId={orderId} known={contact?.name} />
+                ),
+              },
               {
                 header: t`Show`,
                 cell: (sale) => {

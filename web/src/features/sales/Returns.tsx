@@ -1,9 +1,12 @@
 // Takes tickets back for a gift card, or takes a whole season back.
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { Check } from '@/components/Check';
 import { CommandForm } from '@/components/CommandForm';
+import { money } from '@/lib/format';
+import { useReturnQuote } from '@/lib/returnQuote';
 import type { Sale, Schemas } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
 import { returnTickets } from './api';
 import { isValid } from './refundable';
 import css from './sales.module.css';
@@ -50,7 +53,7 @@ export function ReturnSeason({
         {...props}
         form={{ giftCard }}
         label={t`Take the season back`}
-        question={t`Take back the remaining tickets of all dates?`}
+        question={t`Take back the remaining tickets of all dates, and any that replaced them?`}
       />
     </div>
   );
@@ -65,6 +68,8 @@ function Return({
 }: Props & { form: Schemas['ReturnForm']; label: string; question: string }): ReactNode {
   const command = useSaleCommand();
   const [waiveFee, setWaiveFee] = useState(false);
+  const currency = useCurrency();
+  const { data: quote } = useReturnQuote(sale.orderId, { ...form, waiveFee });
   const confirm = {
     question,
     consequence: t`The tickets stop being valid, and their places go back on sale. This cannot be undone.`,
@@ -77,6 +82,16 @@ function Return({
         checked={waiveFee}
         onChange={({ target }) => setWaiveFee(target.checked)}
       >{t`Waive any return fee`}</Check>
+      {quote && (
+        <p>
+          {plural(
+            { count: quote.tickets },
+            { one: '# ticket goes back.', other: '# tickets go back.' },
+          )}{' '}
+          {t`The buyer gets ${{ amount: money(quote.amount, currency) }}.`}{' '}
+          {quote.fee > 0 && t`The seller keeps a fee of ${{ fee: money(quote.fee, currency) }}.`}
+        </p>
+      )}
       <CommandForm
         label={label}
         look="danger"

@@ -6,6 +6,7 @@ import { occasionText } from '@/lib/occasion';
 import { Link } from '@/lib/router';
 import type { Sale } from '@/lib/schema';
 import { nameOf } from './names';
+import { RefundedOrders } from './RefundedOrders';
 import { contactFacts, Facts } from './SaleFacts';
 import { SaleMoney } from './SaleMoney';
 import css from './sales.module.css';
@@ -21,6 +22,7 @@ export function SaleCard({ sale }: { sale: Sale }): ReactNode {
     <article className={css.sale} aria-label={name}>
       <header>
         {(sale.basket ?? sale.giftCard) && <h3>{sale.basket ? t`Basket` : t`Gift card`}</h3>}
+        <RefundedOrders basket={sale} />
         {sale.items.length > titles_max && <h3 dir="auto">{`${sale.items.length} × ${sale.show?.title ?? ''}`}</h3>}
         {sale.items.length <= titles_max && sale.items.map(({ ticketId, title, status, toReseller, exchanged }) => (
           <div key={ticketId} className={css.actions}>

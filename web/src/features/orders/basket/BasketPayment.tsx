@@ -6,6 +6,7 @@ import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, focusOutcome } from '@/components/Notice';
 import { ProofOffer } from '@/components/ProveAddress';
+import { appliedGiftCards, keepGiftCards } from '@/lib/basket';
 import { money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import type { Order } from '@/lib/schema';
@@ -19,7 +20,7 @@ import css from '../OrderView.module.css';
 import { PendingPayment } from '../PendingPayment';
 import { useCardPayment } from '../useCardPayment';
 import { useSale } from '../useSale';
-import { type GiftCardUse, type Parts, partsOf, payBasket, quote } from './api';
+import { type Parts, partsOf, payBasket, quote } from './api';
 import { GiftCardEntry } from './GiftCardEntry';
 import { QuoteLines } from './QuoteLines';
 import { useLateDecline } from './useLateDecline';
@@ -47,7 +48,8 @@ export function BasketPayment({
   const [first] = orders;
   const sale = useSale(first);
   const takesGiftCards = useOffersOf(first.showId)?.takesGiftCards;
-  const [giftCards, setGiftCards] = useState<GiftCardUse[]>([]);
+  const [giftCards, setGiftCards] = useState(() => appliedGiftCards(first.id));
+  useEffect(() => keepGiftCards(first.id, giftCards), [first.id, giftCards]);
   const parts = partsOf(
     orders.map(({ id }) => id),
     giftCards,
@@ -70,7 +72,12 @@ export function BasketPayment({
       payBasket(sent.parts, due, sent.card, versions.terms),
     onMutate: lateDecline.forget,
     onSuccess: ({ orderId }) => lateDecline.watch(orderId),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
+    // Orders that are paid have no quote.
+    onSettled: (_, failure) =>
+      client.invalidateQueries({
+        queryKey: keys.orders,
+        predicate: ({ queryKey }) => failure !== null || !queryKey.includes('quote'),
+      }),
   });
   useEffect(() => {
     if (pay.error) focusOutcome();
@@ -127,7 +134,7 @@ export function BasketPayment({
       <ProofOffer error={payError} />
       {sale?.exchange && <ExchangeNotice {...sale.exchange} />}
       {option}
-      {(takesGiftCards === true || asksForCode) && (
+      {(takesGiftCards === true || asksForCode || giftCards.length > 0) && (
         <GiftCardEntry
           parts={parts}
           uses={quoted.isPlaceholderData ? undefined : terms?.giftCards}

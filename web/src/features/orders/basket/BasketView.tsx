@@ -9,11 +9,15 @@ import { Empty, Panel, TicketSkeletons } from '@/components/Page';
 import { useAnnounced } from '@/lib/announce';
 import { arePaidTogether, type BasketEntry, isOpen, noteInBasket, useBasket } from '@/lib/basket';
 import { useLocation } from '@/lib/router';
+import type { Order } from '@/lib/schema';
 import { orderQuery } from '../api';
 import css from '../OrderView.module.css';
 import { isUnpaid } from '../summary';
+import { useRelatedBasket } from '../useRelated';
+import { useSale } from '../useSale';
 import { BasketPayment } from './BasketPayment';
 import { BasketRow } from './BasketRow';
+import { BasketFiles, PaidLines } from './Receipt';
 
 export function BasketView(): ReactNode {
   const all = useBasket();
@@ -62,10 +66,11 @@ function Orders({ entries }: { entries: BasketEntry[] }): ReactNode {
   const orders = queries.flatMap(({ data, error }) => (data && !error ? [data] : []));
   useEffect(() => orders.forEach(noteInBasket));
   const open = orders.filter(isUnpaid);
-  const isPaid = open.length === 0 && orders.some(({ status }) => status === 'complete');
+  const paid = orders.findLast(({ status }) => status === 'complete');
+  const isPaid = open.length === 0 && paid !== undefined;
   useAnnounced(isPaid ? t`Payment received.` : null);
 
-  const frame = (payment: ReactNode, error?: unknown): ReactNode => (
+  const layout = (side: ReactNode, error?: unknown): ReactNode => (
     <div className={css.basket}>
       <Panel>
         <ul className={office.rows} aria-label={t`Orders in your basket`}>
@@ -81,9 +86,11 @@ function Orders({ entries }: { entries: BasketEntry[] }): ReactNode {
         </ul>
         {!isPaid && <ButtonLink to="/">{t`Add another show`}</ButtonLink>}
       </Panel>
-      {payment && <Panel>{payment}</Panel>}
+      {side}
     </div>
   );
+  const frame = (payment: ReactNode, error?: unknown): ReactNode =>
+    layout(<Panel>{payment}</Panel>, error);
   // No payment is offered while an order is unknown, because it would be left out unnoticed.
   if (queries.some(({ isPending }) => isPending)) return frame(<TicketSkeletons count={1} />);
   const [first, ...others] = open;
@@ -97,7 +104,18 @@ function Orders({ entries }: { entries: BasketEntry[] }): ReactNode {
           title={t`The tickets are yours`}
         >{t`Open an order to see its ticket codes.`}</Notice>
       )}
-      {frame(null)}
+      {layout(paid && <Paid order={paid} />)}
     </>
+  );
+}
+
+function Paid({ order }: { order: Order }): ReactNode {
+  const basket = useRelatedBasket(useSale(order)?.basketId, order);
+  if (!basket) return null;
+  return (
+    <Panel>
+      <PaidLines basket={basket} />
+      <BasketFiles basket={basket} />
+    </Panel>
   );
 }

@@ -7,11 +7,12 @@ import { fieldErrors } from '@/components/Notice';
 import office from '@/components/office.module.css';
 import { announce } from '@/lib/announce';
 import { ApiError } from '@/lib/api';
+import type { GiftCardUse } from '@/lib/basket';
 import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
 import css from '../OrderView.module.css';
-import { type GiftCardUse, type Parts, quote, type Quote } from './api';
+import { type Parts, quote, type Quote } from './api';
 
 const gift_cards_max = 5;
 

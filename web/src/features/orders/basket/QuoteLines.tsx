@@ -6,6 +6,8 @@ import { useCurrency } from '@/lib/session';
 import css from '../OrderView.module.css';
 import type { Quote } from './api';
 
+export type Line = [name: string, amount: number];
+
 export function QuoteLines({
   quote,
   isExchange,
@@ -13,10 +15,9 @@ export function QuoteLines({
   quote: Quote;
   isExchange: boolean;
 }): ReactNode {
-  const currency = useCurrency();
   const { total, credit, fee, due, excess, giftCards } = quote;
   const fromCards = giftCards.reduce((sum, { amount }) => sum + amount, 0);
-  const deductions: [string, number][] = [
+  const deductions: Line[] = [
     [t`Your old tickets`, -(credit + fee)],
     [t`Exchange fee`, fee],
     [t`From gift cards`, -fromCards],
@@ -24,17 +25,20 @@ export function QuoteLines({
   const lines = deductions.filter(([, amount]) => amount !== 0);
   if (lines.length > 0) lines.unshift([isExchange ? t`New tickets` : t`Total`, total]);
   return (
+    <MoneyLines lines={lines} sum={excess > 0 ? [t`Goes back to you`, excess] : [t`To pay`, due]} />
+  );
+}
+
+export function MoneyLines({ lines, sum }: { lines: Line[]; sum: Line }): ReactNode {
+  const currency = useCurrency();
+  return (
     <dl className={css.quote} aria-live="polite">
-      {lines.map(([name, amount]) => (
+      {[...lines, sum].map(([name, amount]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>{money(amount, currency)}</dd>
         </div>
       ))}
-      <div>
-        <dt>{excess > 0 ? t`Goes back to you` : t`To pay`}</dt>
-        <dd>{money(excess > 0 ? excess : due, currency)}</dd>
-      </div>
     </dl>
   );
 }

@@ -1,16 +1,12 @@
 // What a basket asks of the server.
 import { send } from '@/lib/api';
-import { guestToken } from '@/lib/guest';
+import type { GiftCardUse } from '@/lib/basket';
+import { guestToken, keepGuestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
 import type { Sale, Schemas } from '@/lib/schema';
 import { cardField } from '../api';
 
 export type Quote = Schemas['BasketQuote'];
-
-export interface GiftCardUse {
-  code: string;
-  amount?: number; // the most that is taken from it
-}
 
 export interface Parts {
   orders: { id: string; token: string | undefined }[];
@@ -28,7 +24,7 @@ export async function quote(parts: Parts, signal?: AbortSignal): Promise<Quote> 
 }
 
 /** `due` is what the buyer has seen, and the server charges nothing else. */
-export function payBasket(
+export async function payBasket(
   parts: Parts,
   due: number,
   card?: string,
@@ -36,5 +32,9 @@ export function payBasket(
 ): Promise<Sale> {
   const [first] = parts.orders;
   const body = { ...parts, due, ...(card ? cardField(card) : {}), termsVersion };
-  return once<Sale>(`basket:${first?.id}`, '/api/baskets', body, { bearer: first?.token });
+  const sale = await once<Sale>(`basket:${first?.id}`, '/api/baskets', body, {
+    bearer: first?.token,
+  });
+  keepGuestToken(sale.orderId, first?.token);
+  return sale;
 }

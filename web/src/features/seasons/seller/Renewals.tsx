@@ -1,6 +1,7 @@
 // Reserves their seats in a season for the holders of an earlier one.
 import { plural, t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
+import { BuyerName } from '@/components/BuyerName';
 import { CommandForm } from '@/components/CommandForm';
 import { DataTable } from '@/components/DataTable';
 import { Notice } from '@/components/Notice';
@@ -64,6 +65,7 @@ export function Renewals({ season }: { season: Season }): ReactNode {
               check: (text) => (text ? undefined : t`Choose a day.`),
             },
           ]}
+          keepsValues
           confirm={confirm}
           run={run}
         />
@@ -100,6 +102,7 @@ function Result({ reserved, failed, next }: Progress): ReactNode {
                 <Link to={`/office/orders/${orderId}`}>{orderNumber}</Link>
               ),
             },
+            { header: t`Name`, cell: ({ orderId }) => <BuyerName orderId={orderId} /> },
             { header: t`Reason`, cell: ({ reason }) => <bdi>{reason}</bdi> },
           ]}
         />

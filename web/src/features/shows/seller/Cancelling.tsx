@@ -7,6 +7,8 @@ import { Dialog } from '@/components/Dialog';
 import { ErrorNotice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { command } from '@/lib/api';
+import { keys } from '@/lib/keys';
+import { type Schemas, useOwn } from '@/lib/office';
 import { isProduction, keyOf, pathOf, type Staged } from '../api';
 
 function wordsFor(show: Staged): Record<'action' | 'question' | 'yes' | 'no', string> {
@@ -34,6 +36,8 @@ export function Cancelling({ show }: { show: Staged }): ReactNode {
     mutationFn: () => command<Staged>('POST', `${pathOf(show)}/cancel`, {}),
     onSuccess: (cancelled) => client.setQueryData(keyOf(cancelled), cancelled),
   });
+  const seasons = useOwn<Schemas['Season'][]>(keys.shows, isAsking ? '/api/seasons' : undefined);
+  const isInSeason = seasons.data?.some(({ showIds }) => showIds.includes(show.id));
   const { action, question, yes, no } = wordsFor(show);
   const consequence =
     show.status === 'draft'
@@ -52,6 +56,9 @@ export function Cancelling({ show }: { show: Staged }): ReactNode {
       {isAsking && (
         <Dialog title={question} closeLabel={no} onClose={() => setAsking(false)}>
           <p>{consequence}</p>
+          {isInSeason && (
+            <p>{t`This date is part of a season, which can then no longer be sold. Its holders get this date’s share back, and keep their other dates.`}</p>
+          )}
           <ErrorNotice error={cancel.error} />
           <Button look="danger" busy={cancel.isPending} onClick={() => cancel.mutate()}>
             {yes}

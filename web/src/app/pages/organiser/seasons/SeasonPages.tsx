@@ -8,7 +8,7 @@ import { DataTable } from '@/components/DataTable';
 import { Loading } from '@/components/Loading';
 import css from '@/components/office.module.css';
 import { Empty, Page, PageHead } from '@/components/Page';
-import { useSeason, useSeasons } from '@/features/seasons/seller/api';
+import { type Season, useSeason, useSeasons } from '@/features/seasons/seller/api';
 import { Renewals } from '@/features/seasons/seller/Renewals';
 import { SeasonForm } from '@/features/seasons/seller/SeasonForm';
 import { command } from '@/lib/api';
@@ -70,15 +70,19 @@ function Seasons(): ReactNode {
         },
         {
           header: t`Status`,
-          cell: ({ onSale }) => (
-            <Badge tone={onSale ? 'good' : 'plain'}>
-              {onSale ? t`On sale` : t`Not sold online`}
-            </Badge>
-          ),
+          cell: (season) => <Status {...season} />,
         },
       ]}
     />
   );
+}
+
+function Status({ id, onSale }: Season): ReactNode {
+  const { data, isPending } = useSeason(id);
+  if (isPending) return null;
+  if (data?.nights.some(({ status }) => status === 'cancelled'))
+    return <Badge tone="plain">{t`Not sold: a date is cancelled`}</Badge>;
+  return <Badge tone={onSale ? 'good' : 'plain'}>{onSale ? t`On sale` : t`Not sold online`}</Badge>;
 }
 
 export function SeasonPage({ id }: { id: string }): ReactNode {
