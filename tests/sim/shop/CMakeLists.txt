@@ -10,9 +10,10 @@ file(GLOB use_cases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/basket
 seeded_copy(seeded_baskets seeded_basket_bugs.cmake ${use_cases}
             ${PROJECT_SOURCE_DIR}/actors/market/sales/parts.cpp)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp theatre/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} ${seeded_baskets}
                    LINK usher_simulation
                    APART shop_sim_test.cpp)
+add_subdirectory(theatre)
 usher_optimise(-Og shop_sim_tests)
 usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000)
