@@ -68,7 +68,11 @@ Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_poi
 
 Task<Seen<TicketKeys>> KeyRing::get(bool may_be_cached, TimeMs deadline) {
   if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
-  const auto asked_at = Steady::now();
+  // The runtime's steady clock, which a simulation controls.
+  const auto& forwarding = queries_.runtime().forwarding;
+  const auto asked_at = forwarding
+                            ? Steady::time_point{std::chrono::milliseconds{forwarding->steady_ms()}}
+                            : Steady::now();
   std::unique_lock lock{mutex_};
   const Seen<TicketKeys> last = copy_;
   const bool is_recent = asked_at < expires_;
