@@ -42,6 +42,7 @@ class WholeBooks(LedgerShop):
         for month in statements["test"]:  # two if the test runs at the turn of a month
             sums.update({name: month[name] for name in month.keys() - {"month", "closing"}})
         self.assertEqual(dict(sums), {"count": 3, "sales": 500, "fees": 15, "refunds": 100,
+                                      "giftCards": 0, "fromBoxOffice": 0,
                                       "disputes": 100, "owed": 0, "covered": 0, "net": 285,
                                       "boxOffice": 0, "paid": 190})
         self.assertEqual(statements["test"][-1]["closing"],
