@@ -224,11 +224,11 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
                               {"used_resale_is_refunded", "used resales", 13},
                               {"refund_has_no_credit_note", "invoices", 1},
                               // the two-phase commit of a basket
-                              {"abort_ends_any_attempt", "baskets", 1},
-                              {"refusal_of_a_part_is_ignored", "baskets", 1},
+                              {"abort_ends_any_attempt", "baskets", 5},
+                              {"refusal_of_a_part_is_ignored", "baskets", 21},
                               {"part_gives_up_alone", "baskets", 1},
                               {"source_gives_what_is_gone", "gift cards", 4},
-                              {"cancellation_takes_prepared_part", "sources", 1},
+                              {"cancellation_takes_prepared_part", "sources", 9},
                               {"refused_season_keeps_nights", "seasons", 1},
                               // the way back of a basket's money
                               {"charge_is_refunded_before_cards", "sources", 4},
