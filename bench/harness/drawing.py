@@ -7,6 +7,7 @@ import matplotlib
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.ticker import LogLocator, MaxNLocator, NullLocator
+from matplotlib.transforms import offset_copy
 
 STYLE = {"svg.fonttype": "none", "svg.hashsalt": "usher", "text.parse_math": False,
          "axes.spines.top": False, "axes.spines.right": False, "axes.axisbelow": True}
@@ -50,11 +51,14 @@ def draw_lines(axes: Axes, plot: dict) -> None:
     for position, (name, points) in enumerate(plot["series"].items()):
         index = plot["styles"].get(name, position)
         points = sorted(point for point in points if point[1] > 0 or not plot["log_y"])
-        axes.plot([point[0] for point in points], [point[1] for point in points], label=name,
-                  marker="o", markersize=4, color=f"C{index}",
-                  linestyle=DASHES[index // COLOURS % len(DASHES)])
+        artists = axes.plot([point[0] for point in points], [point[1] for point in points],
+                            label=name, marker="o", markersize=4, color=f"C{index}",
+                            linestyle=DASHES[index // COLOURS % len(DASHES)])
         if ranges := [(x, *ends) for x, _, *ends in points if ends]:
-            axes.vlines(*zip(*ranges), color=f"C{index}", linewidth=1)
+            artists.append(axes.vlines(*zip(*ranges), color=f"C{index}", linewidth=1))
+        shift = plot["apart_points"] * (position - (len(plot["series"]) - 1) / 2)
+        for artist in artists:
+            artist.set_transform(offset_copy(axes.transData, axes.figure, shift, 0, "points"))
     if plot["log_y"]:
         axes.set_yscale("log")
         axes.set_yticks(log_ticks(*axes.get_ylim()))

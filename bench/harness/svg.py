@@ -32,9 +32,10 @@ def bars(title: str, subtitle: str, unit: str, groups: list[str],
 def lines(title: str, subtitle: str, x_label: str, y_label: str,
           series: Mapping[str, Sequence[tuple[float, ...]]], log_x: bool = False,
           log_y: bool = False, from_zero: bool = True,
-          styles: Mapping[str, int] | None = None) -> str:
+          styles: Mapping[str, int] | None = None, apart_points: float = 0) -> str:
     """One line for each series of (x, y) points, or of (x, y, low, high) ones with an error bar.
-    `styles` numbers the colour and dashes of a series; the default is its position."""
+    `styles` numbers the colour and dashes of a series; the default is its position. The
+    series are drawn `apart_points` from each other, so that their error bars do not overlap."""
     return draw({"title": title, "subtitle": subtitle, "y_label": y_label, "series": series,
                  "x_label": x_label, "log_x": log_x, "log_y": log_y, "from_zero": from_zero,
-                 "styles": styles or {}})
+                 "styles": styles or {}, "apart_points": apart_points})
