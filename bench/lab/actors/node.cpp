@@ -3,15 +3,11 @@
 // its own in the working directory. It takes reads and edits, and gives up all else: on a node
 // nobody reserves a ticket without an order, which then ends by itself. `--hold-ns` means nothing
 // to it, as its rules are its own.
-#include <cstdlib>
-#include <filesystem>
 #include <functional>
 #include <future>
 #include <latch>
 #include <memory>
 #include <semaphore>
-#include <string>
-#include <system_error>
 #include <thread>
 #include <utility>
 
@@ -19,6 +15,7 @@
 #include "base/invariant.hpp"
 #include "base/scheduler_threads.hpp"
 #include "bench/lab/client.hpp"
+#include "bench/lab/scratch_folder.hpp"
 #include "bench/lab/strategy.hpp"
 #include "bench/local_node.hpp"
 
@@ -26,19 +23,6 @@ namespace usher::lab {
 namespace {
 
 constexpr DurationMs ask_ms_max = 60'000;
-
-class NewFolder {
- public:
-  NewFolder() { INVARIANT(::mkdtemp(path.data()) != nullptr); }
-  ~NewFolder() {
-    std::error_code ignored;
-    std::filesystem::remove_all(path, ignored);
-  }
-  NewFolder(const NewFolder&) = delete;
-  NewFolder& operator=(const NewFolder&) = delete;
-
-  std::string path = "usher-lab-XXXXXX";
-};
 
 MarketOptions market_options(const ActorSettings& actors) {
   MarketOptions options;
@@ -52,7 +36,7 @@ class RealNode final : public Strategy {
  public:
   explicit RealNode(Setup setup)
       : created_at_(setup.tickets[0].state.created_at),
-        node_(folder_.path, {}, market_options(setup.actors)) {
+        node_(folder_.path(), {}, market_options(setup.actors)) {
     offer(setup.tickets);
   }
   ~RealNode() override { INVARIANT(node_.stop()); }
@@ -143,7 +127,7 @@ class RealNode final : public Strategy {
   }
 
   const TimeMs created_at_;
-  const NewFolder folder_;
+  const ScratchFolder folder_;
   bench::LocalNode node_;
   std::vector<TicketId> ids_;
 };
