@@ -81,7 +81,7 @@ add_subdirectory(lab)
 # Only the long tests run these, so the default test run does not spend minutes on building them.
 add_custom_target(benchmarks)
 foreach(program IN ITEMS bare-httplib journal_bench market_bench usher-fill usher-events usher_lab
-                         usher-lab usher-lab-glibc usher-load usher_visitors)
+                         usher-lab usher-lab-glibc usher-lab-on-sale usher-load usher_visitors)
   if(NOT TARGET ${program})
     continue()
   endif()

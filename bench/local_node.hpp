@@ -38,6 +38,8 @@ class LocalNode {
   }
 
   [[nodiscard]] Market& market() { return node_.market(); }
+  [[nodiscard]] const MarketGauges& gauges() const { return node_.gauges(); }
+  [[nodiscard]] caf::actor_system& system() { return threads_.system(); }
 
   // Before it is destroyed; false: not everything had finished in time.
   [[nodiscard]] bool stop() {

@@ -61,6 +61,11 @@ chaos() {
 }
 
 lab() {
+  if [ "${1:-}" = on-sale ]; then
+    shift
+    asks_for_help "$@" || { need build bench lab && build release --target usher-lab-on-sale >&2; }
+    exec_there "$PWD/bench/lab/on_sale/run" "$@"
+  fi
   asks_for_help "$@" || { need build bench lab && build release --target usher-lab >&2; }
   exec_there "$PWD/bench/lab/matrix" "$@"
 }

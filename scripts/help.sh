@@ -62,6 +62,9 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     writes (needs root): --minutes 60, --seed N, --nodes 3. Results go to build/chaos
   bench [SCENARIO]  run a benchmark (bench/README.md): headline, on_sale, scale_out, ...; --help.
                     cost counts the instructions, allocations and peer requests of a purchase
+  lab on-sale [ARGS]
+                    compare actors, locks and the shop's allocator in a seated on-sale (nine
+                    minutes): --threads 2, --rounds 3, --out DIR, --help
   lab [ARGS]        compare concurrency strategies on one domain (twelve minutes):
                     --experiments skew,hold, --smoke --out DIR, --help, ...
   e2e [ARGS]        test the web page in headless Chromium; ARGS go to vitest: -t 'race', ...

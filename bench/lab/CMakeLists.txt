@@ -41,6 +41,10 @@ else()
   message(STATUS "no Erlang: the lab is built without it (deploy/packages.txt, [lab])")
 endif()
 
+if(NOT USHER_TSAN)
+  add_subdirectory(on_sale)
+endif()
+
 if(USHER_TESTS)
   add_subdirectory(${PROJECT_SOURCE_DIR}/tests/lab ${PROJECT_BINARY_DIR}/tests/lab)
 endif()
