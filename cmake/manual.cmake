@@ -20,7 +20,7 @@ file(GLOB parts RELATIVE ${SOURCE}/docs ${SOURCE}/docs/[a-z]*)  # not .vitepress
 foreach(part IN LISTS parts)
   package(docs/${part}/ ${part}/ GLOB_RECURSE *)
 endforeach()
-package(bench/ bench/ GLOB README.md results/lab/hot-throughput.svg results/lab/on-sale/*.svg)
+package(bench/ bench/ GLOB README.md results/lab/on-sale/*.svg)
 package(config/ "" GLOB *.toml)
 package(deploy/ examples/ GLOB_RECURSE Caddyfile *.conf *.json *.toml *.yaml *.yml)
 set(installed_docs/README.md index.md)  # README.md is the repository's
