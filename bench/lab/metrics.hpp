@@ -1,4 +1,4 @@
-// The figures of one run. docs/lab/README.md defines each of them.
+// The figures of one run. docs/lab/usher-lab.md defines each of them.
 #pragma once
 
 #include <cstddef>

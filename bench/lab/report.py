@@ -287,7 +287,7 @@ def head(results: Results, is_smoke: bool) -> list[str]:
         "Figures are medians over the rounds, in brackets their 95 % intervals (bootstrap); of fewer "
         f"than {ROUNDS_MIN} rounds, the lowest and the highest (in round brackets). Nothing is made "
         "durable, unless it says so; clients share the cores with what they call. What each figure "
-        "means, and what none of them shows: docs/lab/README.md."]
+        "means, and what none of them shows: docs/lab/usher-lab.md."]
     if is_smoke:
         return [*lines, "",
                 "A smoke run: it shows that everything works, and nothing about speed.", ""]

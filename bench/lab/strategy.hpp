@@ -1,6 +1,6 @@
 // A strategy: what makes sure that calls to one ticket happen one after the other (or as if). To
-// add one, write one file in strategies/ that ends with a Registration; docs/lab/README.md has an
-// example.
+// add one, write one file in strategies/ that ends with a Registration; docs/lab/usher-lab.md has
+// an example.
 #pragma once
 
 #include <memory>

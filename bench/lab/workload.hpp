@@ -1,5 +1,5 @@
 // A workload: what the clients ask, how often and of which tickets. To add one, write one file in
-// workloads/ that ends with a WorkloadRegistration; docs/lab/README.md has an example.
+// workloads/ that ends with a WorkloadRegistration; docs/lab/usher-lab.md has an example.
 #pragma once
 
 #include <array>
