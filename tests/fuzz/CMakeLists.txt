@@ -35,6 +35,9 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain chain handbacks ledger mail money permission order* position purchase
                  billing colour pricing production rejection seat_marks show show_merge ticket* voucher)
+  fuzzed_sources(actors/market/domain bank_account basket_money questions)
+  fuzzed_sources(actors/market countries gift_card_code plan_changes saved_hall)
+  fuzzed_sources(http/requests basket_forms order_additions sites)
   fuzzed_sources(actors/market *codec currency_scale fingerprint local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)

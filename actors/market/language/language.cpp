@@ -61,12 +61,6 @@ std::string city_of(std::string_view zone, const std::string& tag) {
 }  // namespace
 }  // namespace languages
 
-bool is_iso_country(std::string_view code) {
-  for (const char* const* each = icu::Locale::getISOCountries(); *each; ++each)
-    if (code == *each) return true;
-  return code == "XK";  // Kosovo, which ISO has not assigned
-}
-
 std::string Language::country(const std::string& code) const {
   icu::UnicodeString name;
   return languages::utf8(
