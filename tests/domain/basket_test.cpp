@@ -181,6 +181,15 @@ TEST_CASE_FIXTURE(Exchange, "a cancellation refunds an offered ticket only after
   }
 }
 
+TEST_CASE_FIXTURE(Exchange, "a recovered refund that a gift card cannot hold is the gateway's") {
+  commit();
+  RefundReport report{"re_1", RefundId::mint(0, 4, 9), Refund::Status::succeeded, {1'501}};
+  report.purpose = RefundPurpose{};
+  card.run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
+  CHECK(card.last().origin == Refund::Origin::dashboard);
+  CHECK(free_value_of(card.order) == Money{});
+}
+
 TEST_CASE("each exchanged ticket bears its share of an earlier refund, and its fee") {
   Sale sale{booked_sale::Payouts::none, {2'400, 2'400}};
   Order::RequestRefund goodwill = sale.request();

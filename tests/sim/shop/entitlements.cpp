@@ -66,10 +66,13 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
   }
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
-    if (line.is_refunded || line.is_passed_on)
-      due += line.price - line.kept;
-    else if (line.resale && mode == PayoutMode::off)
-      due += std::max<Cents>(0, line.resale->total() - (sale.show ? sale.show->resale_fee : 0));
+    Cents proceeds = 0;
+    if (line.resale && mode == PayoutMode::off)
+      proceeds = std::max<Cents>(0, line.resale->total() - (sale.show ? sale.show->resale_fee : 0));
+    // A restore can complete the resale of a ticket that was then refunded in part.
+    due += line.is_refunded || line.is_passed_on
+               ? std::max(line.price - line.kept, std::min(proceeds, line.price))
+               : proceeds;
   }
   return std::min(due, sale.total());
 }

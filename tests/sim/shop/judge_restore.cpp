@@ -83,6 +83,7 @@ void watch_restored_refunds(Shop& shop) {
     for (const std::uint64_t position : charge.refunds.back().purpose.value().lines) {
       Line& line = sale.lines.at(position);
       if (!std::exchange(line.is_refunded, true)) line.kept = kept_by(request, sale, line);
+      if (line.price == 0) line.has_ended = true;  // as if the refund had been granted at once
     }
   };
 }

@@ -41,6 +41,10 @@ Refund unknown_refund(const OrderChange& change, const RefundReport& report) {
   Refund refund{.origin = Refund::Origin::dashboard, .amount = report.amount, .at = change.now()};
   if (!report.purpose || report.id == RefundId{} || change.payment().find_refund(report.id))
     return refund;
+  // The restore has also lost the return that allowed it, so the order cannot have granted it.
+  if (change.order().gift_card && report.purpose->attempt == 0 &&
+      report.amount > refundable(change.order(), change.payment()))
+    return refund;
   refund.id = report.id;
   refund.origin = Refund::Origin::shop_operator;
   refund.relist = report.purpose->relist;

@@ -66,10 +66,12 @@ ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
 }
 
 std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line) {
+  const TicketResale* resale = order.find_resale(line.ticket);
+  const std::int64_t proceeds = resale ? resale->refund_of(line.price).minor : 0;
+  // After a restore, a ticket can be both refunded in part and resold.
   if (is_promised(payment, line.ticket) || is_forfeited(order, line.ticket))
-    return line.price.minor - kept_from_refund(order, line.ticket).minor;
-  if (const TicketResale* resale = order.find_resale(line.ticket))
-    return resale->refund_of(line.price).minor;
+    return std::max(proceeds, line.price.minor - kept_from_refund(order, line.ticket).minor);
+  if (resale) return proceeds;
   const TicketReturn* returned = order.find_return(line.ticket);
   if (returned && returned->void_reason) return 0;
   if (is_paid_as_debt(payment, line.ticket)) return line.price.minor;
