@@ -16,8 +16,7 @@ OrderStanding standing_of(const Order::State& order) {
   if (amounts.charged_back != Money{}) return charged_back;
   Money refunded_sum = amounts.refunded;  // without what has paid for other tickets
   if (const Order::Payment* payment = order.captured_payment())
-    for (const Contribution& given : contributions_of(*payment))
-      if (given.is_committed) refunded_sum.minor -= given.amount.minor - given.returned.minor;
+    refunded_sum.minor -= given_by(*payment).minor;
   if (refunded_sum > Money{}) return refunded_sum < order.total() ? partly_refunded : refunded;
   const auto is_gone = [&](const LineItem& item) {
     return order.find_return(item.ticket) != nullptr || order.find_resale(item.ticket) != nullptr;
