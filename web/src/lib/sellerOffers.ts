@@ -23,17 +23,18 @@ export const offersQuery = (sellerId: string | undefined) =>
     staleTime: offers_fresh_ms,
   });
 
-/** The show of an order or a ticket. It is read once, for facts that rarely change. */
-export function useShowOf(showId: string | undefined): Schemas['Show'] | undefined {
-  return useQuery({
+export const showFactsQuery = (showId: string | undefined) =>
+  queryOptions({
     queryKey: keys.show(showId ?? ''),
     queryFn: showId
       ? async ({ signal }) =>
           (await send<Schemas['Show']>('GET', `/api/shows/${showId}`, { signal })).data
       : skipToken,
-    staleTime: Infinity,
-  }).data;
-}
+  });
+
+/** The show of an order or a ticket. It is read once, for facts that rarely change. */
+export const useShowOf = (showId: string | undefined): Schemas['Show'] | undefined =>
+  useQuery({ ...showFactsQuery(showId), staleTime: Infinity }).data;
 
 export const useOffersOf = (showId: string | undefined): SellerOffers | undefined =>
   useQuery(offersQuery(useShowOf(showId)?.userId)).data;

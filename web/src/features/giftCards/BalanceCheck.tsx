@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
+import { giftCardField } from '@/components/giftCardField';
 import { send } from '@/lib/api';
 import { money } from '@/lib/format';
 import { atField } from '@/lib/refusals';
@@ -20,22 +21,10 @@ export function BalanceCheck(): ReactNode {
     });
     setBalance(data.balance);
   }
-  const check = (text: string): string | undefined =>
-    text.trim() ? undefined : t`Enter the code of the gift card.`;
-  const fields = [
-    {
-      name: 'code',
-      label: t`Gift card code`,
-      autoComplete: 'off',
-      autoCapitalize: 'characters',
-      spellCheck: false,
-      check,
-    },
-  ];
   return (
     <CommandForm
       label={t`Check the balance`}
-      fields={fields}
+      fields={[giftCardField()]}
       run={run}
       done={t`Balance: ${{ amount: money(balance, currency) }}`}
     />

@@ -2,11 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { binder } from '@/components/bind';
 import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
-import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
-import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
+import { Loading } from '@/components/Loading';
+import { ErrorNotice, Notice } from '@/components/Notice';
+import { Panel } from '@/components/Page';
 import { ProofOffer } from '@/components/ProveAddress';
 import { keepGuestToken } from '@/lib/guest';
 import { once } from '@/lib/intent';
@@ -20,14 +22,9 @@ import { asVisitor } from '@/lib/visitor';
 export function BuyGiftCard({ sellerId }: { sellerId: string }): ReactNode {
   const user = useCurrentUser();
   const { guestCheckout } = useShop();
-  const { data: offers, failureReason, refetch } = useQuery(offersQuery(sellerId));
-  if (!offers || user === undefined)
-    return failureReason ? (
-      <LoadFailure error={failureReason} retry={() => void refetch()} />
-    ) : (
-      <TicketSkeletons count={1} />
-    );
-  if (!offers.giftCards)
+  const offers = useQuery(offersQuery(sellerId));
+  if (!offers.data || user === undefined) return <Loading query={offers} />;
+  if (!offers.data.giftCards)
     return <Notice tone="wait" title={t`This seller is not selling gift cards at the moment.`} />;
   return (
     <Panel>
@@ -61,12 +58,7 @@ function OrderForm({ sellerId, isGuest }: { sellerId: string; isGuest: boolean }
       return orderId;
     },
   });
-  const bind = (name: keyof typeof typed) => ({
-    value: typed[name],
-    errors: fieldErrors(error, name),
-    onChange: (event: { target: HTMLInputElement }) =>
-      setTyped({ ...typed, [name]: event.target.value }),
-  });
+  const bind = binder(typed, setTyped, error);
   return (
     <>
       <Form
@@ -75,21 +67,15 @@ function OrderForm({ sellerId, isGuest }: { sellerId: string; isGuest: boolean }
         onSubmit={() => mutate(undefined, { onSuccess: (id) => navigate(`/orders/${id}`) })}
       >
         <ErrorNotice error={error} fields={isGuest ? Object.keys(typed) : ['amount']} />
-        <Field
-          label={t`Amount`}
-          inputMode="decimal"
-          autoComplete="off"
-          affix={signOf(currency)}
-          {...bind('amount')}
-        />
-        {isGuest && <Field label={t`Your name`} autoComplete="name" {...bind('name')} />}
+        <Field label={t`Amount`} inputMode="decimal" affix={signOf(currency)} {...bind('amount')} />
+        {isGuest && <Field label={t`Your name`} {...bind('name')} autoComplete="name" />}
         {isGuest && (
           <Field
             label={t`E-mail`}
             type="email"
-            autoComplete="email"
             hint={sendsMail && t`We send the gift card to this address.`}
             {...bind('email')}
+            autoComplete="email"
           />
         )}
         <Button type="submit" look="primary" busy={isPending}>{t`Continue to the payment`}</Button>

@@ -2,8 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { Loading } from '@/components/Loading';
 import office from '@/components/office.module.css';
-import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
+import { Empty } from '@/components/Page';
 import { useMore } from '@/components/useMore';
 import { sendForAll } from '@/lib/api';
 import { formatDateTime, money } from '@/lib/format';
@@ -14,22 +15,17 @@ import { useCurrency } from '@/lib/session';
 
 export function MyGiftCards(): ReactNode {
   const currency = useCurrency();
-  const { data, failureReason, refetch } = useQuery({
+  const query = useQuery({
     queryKey: [...keys.orders, 'gift-cards'],
     queryFn: ({ signal }) =>
       sendForAll<Sale>('/api/gift-cards', { signal, own: true, fresh: true }),
     staleTime: 0,
   });
-  const cards = (data ?? [])
+  const cards = (query.data ?? [])
     .filter(({ orderStatus }) => orderStatus !== 'cancelled')
     .sort((a, b) => b.createdAt.localeCompare(a.createdAt));
   const { shown, more } = useMore(cards);
-  if (!data)
-    return failureReason ? (
-      <LoadFailure error={failureReason} retry={() => void refetch()} />
-    ) : (
-      <TicketSkeletons count={1} />
-    );
+  if (!query.data) return <Loading query={query} />;
   if (cards.length === 0) return <Empty title={t`You have no gift cards`} />;
   return (
     <>

@@ -1,6 +1,5 @@
 // All nights of the season that an order belongs to, and the way to return it.
 import { t } from '@lingui/core/macro';
-import { useQueries } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Disclosure } from '@/components/Disclosure';
 import { Notice } from '@/components/Notice';
@@ -13,10 +12,10 @@ import { Link } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { useShowOf } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
-import { orderQuery } from './api';
 import css from './OrderView.module.css';
 import { SeasonReturn } from './SeasonReturn';
 import { hasNoTicketLeft, isAllExchanged, isBefore, totalOf } from './summary';
+import { useRelatedOrders } from './useRelated';
 import { useSale, useSeasonOf } from './useSale';
 
 const startOf = ({ show }: Order): number => Date.parse(show?.startsAtUtc ?? '') || 0;
@@ -24,15 +23,7 @@ const startOf = ({ show }: Order): number => Date.parse(show?.startsAtUtc ?? '')
 export function SeasonNights({ order }: { order: Order }): ReactNode {
   const currency = useCurrency();
   const season = useSeasonOf(order);
-  const nights = useQueries({
-    queries: (season?.orderIds ?? []).map((id) => ({
-      ...orderQuery(id),
-      refetchInterval: false as const,
-      staleTime: 0,
-    })),
-  })
-    .flatMap(({ data }) => data ?? [])
-    .sort((a, b) => startOf(a) - startOf(b));
+  const nights = useRelatedOrders(season?.orderIds ?? []).sort((a, b) => startOf(a) - startOf(b));
   // The first night that has a ticket left closes the returns first.
   const next = useShowOf(
     nights.find((night) => night.status === 'complete' && !hasNoTicketLeft(night))?.showId,

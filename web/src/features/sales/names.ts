@@ -1,6 +1,6 @@
 // What staff call a sale, which may also be a basket, a gift card or a whole season.
-import { plural, t } from '@lingui/core/macro';
-import { occasionText } from '@/lib/occasion';
+import { t } from '@lingui/core/macro';
+import { occasionText, seasonText } from '@/lib/occasion';
 import type { Sale } from '@/lib/schema';
 
 export function nameOf({ orderNumber: id, basket, giftCard }: Sale): string {
@@ -10,11 +10,5 @@ export function nameOf({ orderNumber: id, basket, giftCard }: Sale): string {
 /** A night of a season stands for all its nights. */
 export function whatAndWhen({ season, show }: Sale): [what: string, when: string] {
   if (!season) return [show?.title ?? '', occasionText(show) ?? ''];
-  return [
-    season.name,
-    plural(
-      { count: season.orderIds.length },
-      { one: 'Season with # date', other: 'Season with # dates' },
-    ),
-  ];
+  return [season.name, seasonText(season.orderIds.length)];
 }

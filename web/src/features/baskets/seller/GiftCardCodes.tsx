@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
+import { gift_cards_per_basket_max, giftCardField, plainCode } from '@/components/giftCardField';
 import { fieldErrors } from '@/components/Notice';
 import css from '@/components/office.module.css';
 import { inFours, money } from '@/lib/format';
@@ -10,10 +11,6 @@ import { refusal } from '@/lib/refusals';
 import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { type Contents, type Quote, quoteFor } from './api';
-
-const cards_max = 5;
-
-const tidy = (code = ''): string => code.replace(/[\s-]/g, '').toUpperCase();
 
 interface Props {
   contents: Contents;
@@ -28,7 +25,7 @@ export function GiftCardCodes({ contents, quote, error, onChange }: Props): Reac
   const { codes } = contents;
   // Only a card that the server accepts joins the list, so a mistyped code stays in its field.
   const add = async ({ code }: Record<string, string>): Promise<void> => {
-    const next = [...codes, tidy(code)];
+    const next = [...codes, plainCode(code)];
     try {
       await quoteFor({ ...contents, codes: next }, organisation);
     } catch (refused) {
@@ -36,10 +33,6 @@ export function GiftCardCodes({ contents, quote, error, onChange }: Props): Reac
       throw message ? refusal('code', message) : refused;
     }
     onChange(next);
-  };
-  const check = (text: string): string | undefined => {
-    if (tidy(text) === '') return t`Enter the code that is on the card.`;
-    return codes.includes(tidy(text)) ? t`This card is in the list already.` : undefined;
   };
   const card = (code: string, position: number): ReactNode => {
     const use = quote?.giftCards[position];
@@ -66,21 +59,13 @@ export function GiftCardCodes({ contents, quote, error, onChange }: Props): Reac
   };
   return (
     <>
-      {codes.length < cards_max && (
+      {codes.length < gift_cards_per_basket_max && (
         <details className={css.details}>
           <summary>{t`Pay with a gift card`}</summary>
           <CommandForm
             label={t`Use the gift card`}
             look="plain"
-            fields={[
-              {
-                name: 'code',
-                label: t`Gift card code`,
-                autoComplete: 'off',
-                spellCheck: false,
-                check,
-              },
-            ]}
+            fields={[giftCardField(codes)]}
             run={add}
           />
         </details>

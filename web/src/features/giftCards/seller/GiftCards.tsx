@@ -6,6 +6,7 @@ import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
 import { DataTable } from '@/components/DataTable';
 import { Figures } from '@/components/Figures';
+import { giftCardField } from '@/components/giftCardField';
 import { Loading, NextPage } from '@/components/Loading';
 import { ErrorNotice } from '@/components/Notice';
 import css from '@/components/office.module.css';
@@ -78,25 +79,10 @@ export function FindGiftCard(): ReactNode {
       throw atField(error, 'code', ['unknown_gift_card']);
     }
   };
-  const check = (text: string): string | undefined =>
-    text.trim() ? undefined : t`Enter the code that is on the card.`;
   return (
     <Section title={t`Find a gift card`}>
       <div className={css.narrow}>
-        <CommandForm
-          label={t`Look up`}
-          look="plain"
-          fields={[
-            {
-              name: 'code',
-              label: t`Gift card code`,
-              autoComplete: 'off',
-              spellCheck: false,
-              check,
-            },
-          ]}
-          run={find}
-        />
+        <CommandForm label={t`Look up`} look="plain" fields={[giftCardField()]} run={find} />
       </div>
     </Section>
   );

@@ -20,25 +20,21 @@ export function BasketOptions({
   const offers = useOffersOf(showId);
   const isInBasket = useBasket().some((each) => each.id === id);
   // A resale or a single ticket has no `showId`, and joins no basket.
-  if (!showId || order.status !== 'created') return null;
+  if (!sellerId || !offers?.baskets || order.status !== 'created') return null;
   const userId = guestToken(id) ? null : order.userId;
   return (
     <div className={css.options}>
-      {sellerId && offers?.baskets && (
-        <>
-          {isInBasket ? (
-            <ButtonLink look="quiet" to={`/basket?order=${id}`}>{t`Go to your basket`}</ButtonLink>
-          ) : (
-            <ButtonLink
-              look="quiet"
-              to="/"
-              onClick={() => addToBasket({ id, sellerId, userId, until })}
-            >{t`Add another show`}</ButtonLink>
-          )}
-          {onGiftCard && offers.takesGiftCards && (
-            <Button look="quiet" onClick={onGiftCard}>{t`Use a gift card`}</Button>
-          )}
-        </>
+      {isInBasket ? (
+        <ButtonLink look="quiet" to={`/basket?order=${id}`}>{t`Go to your basket`}</ButtonLink>
+      ) : (
+        <ButtonLink
+          look="quiet"
+          to="/"
+          onClick={() => addToBasket({ id, sellerId, userId, until })}
+        >{t`Add another show`}</ButtonLink>
+      )}
+      {onGiftCard && offers.takesGiftCards && (
+        <Button look="quiet" onClick={onGiftCard}>{t`Use a gift card`}</Button>
       )}
     </div>
   );

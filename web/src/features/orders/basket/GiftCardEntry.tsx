@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
+import { gift_cards_per_basket_max, giftCardField, plainCode } from '@/components/giftCardField';
 import { fieldErrors } from '@/components/Notice';
 import office from '@/components/office.module.css';
 import { announce } from '@/lib/announce';
@@ -14,8 +15,6 @@ import { useCurrency } from '@/lib/session';
 import css from '../OrderView.module.css';
 import { type Parts, quote, type Quote } from './api';
 
-const gift_cards_max = 5;
-
 interface Props {
   parts: Parts;
   uses: Quote['giftCards'] | undefined;
@@ -23,8 +22,6 @@ interface Props {
   startsOpen: boolean;
   onChange: (giftCards: GiftCardUse[]) => void;
 }
-
-const plain = (code: string): string => code.replace(/[\s-]/g, '').toUpperCase();
 
 export function GiftCardEntry({ parts, uses, error, startsOpen, onChange }: Props): ReactNode {
   const currency = useCurrency();
@@ -44,26 +41,12 @@ export function GiftCardEntry({ parts, uses, error, startsOpen, onChange }: Prop
     setOpen(false);
     announce(t`The gift card is applied.`);
   }
-  const checkCode = (text: string): string | undefined => {
-    if (plain(text) === '') return t`Enter the code of the gift card.`;
-    return giftCards.some(({ code }) => plain(code) === plain(text))
-      ? t`You are using this gift card already.`
-      : undefined;
-  };
   const checkAmount = (text: string): string | undefined =>
     text.trim() === '' || Number(readPrice(text, currency)) > 0
       ? undefined
       : t`Enter an amount, or leave this empty.`;
   const fields = [
-    {
-      name: 'code',
-      label: t`Gift card code`,
-      autoComplete: 'off',
-      autoCapitalize: 'characters',
-      spellCheck: false,
-      autoFocus: true,
-      check: checkCode,
-    },
+    { ...giftCardField(giftCards.map(({ code }) => code)), autoFocus: true },
     {
       name: 'amount',
       label: t`Amount to use (optional)`,
@@ -75,7 +58,7 @@ export function GiftCardEntry({ parts, uses, error, startsOpen, onChange }: Prop
   return (
     <div className={office.stack}>
       {giftCards.map((card, position) => {
-        const name = t`Gift card ending in ${{ digits: plain(card.code).slice(-4) }}`;
+        const name = t`Gift card ending in ${{ digits: plainCode(card.code).slice(-4) }}`;
         const use = uses?.[position];
         return (
           <div key={card.code} className={office.line}>
@@ -100,7 +83,7 @@ export function GiftCardEntry({ parts, uses, error, startsOpen, onChange }: Prop
           </div>
         );
       })}
-      {giftCards.length < gift_cards_max && (
+      {giftCards.length < gift_cards_per_basket_max && (
         <div className={css.options}>
           <Button look="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {giftCards.length > 0 ? t`Use another gift card` : t`Use a gift card`}

@@ -1,19 +1,13 @@
 // What single tickets for some dates cost together, in each category that all of the dates have.
 import { useQueries } from '@tanstack/react-query';
-import { send } from '@/lib/api';
-import { keys } from '@/lib/keys';
-import type { Schemas } from '@/lib/schema';
+import { showFactsQuery } from '@/lib/sellerOffers';
 
 const fresh_ms = 60_000;
 
 /** A sum is undefined until every date has been read. */
 export function useSinglePrices(showIds: string[]): Map<string, number | undefined> {
   const shows = useQueries({
-    queries: showIds.map((id) => ({
-      queryKey: keys.show(id),
-      queryFn: async () => (await send<Schemas['Show']>('GET', `/api/shows/${id}`)).data,
-      staleTime: fresh_ms,
-    })),
+    queries: showIds.map((id) => ({ ...showFactsQuery(id), staleTime: fresh_ms })),
   }).flatMap(({ data }) => data ?? []);
   const sums = new Map<string, number | undefined>();
   for (const { name } of shows[0]?.categories ?? []) {

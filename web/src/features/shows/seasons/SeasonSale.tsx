@@ -2,9 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
+import { Loading } from '@/components/Loading';
 import { Notice } from '@/components/Notice';
 import office from '@/components/office.module.css';
-import { LoadFailure, Page, PageHead, Section, TicketSkeletons } from '@/components/Page';
+import { Page, PageHead, Section, TicketSkeletons } from '@/components/Page';
 import { hasStatus, send } from '@/lib/api';
 import { seasonText } from '@/lib/occasion';
 import { Link } from '@/lib/router';
@@ -30,12 +31,7 @@ export function SeasonSale({ sellerId, id }: { sellerId: string; id: string }): 
     staleTime: 0,
   });
   const season = hasStatus(query.error, 404) ? undefined : query.data;
-  if (!season)
-    return query.failureReason ? (
-      <LoadFailure error={query.failureReason} retry={() => void query.refetch()} />
-    ) : (
-      <TicketSkeletons count={1} />
-    );
+  if (!season) return <Loading query={query} />;
   const { name, description, nights, onSale } = season;
   const isSelling = onSale && nights.every(({ status }) => status === 'on_sale');
   return (
@@ -85,11 +81,7 @@ function Seats({ season, path }: { season: Season; path: string }): ReactNode {
   );
   if (!night || nights.length < reads.length) {
     const failed = reads.find(({ failureReason }) => failureReason);
-    return failed ? (
-      <LoadFailure error={failed.failureReason} retry={() => void failed.refetch()} />
-    ) : (
-      <TicketSkeletons count={1} />
-    );
+    return failed ? <Loading query={failed} /> : <TicketSkeletons count={1} />;
   }
   const offers = offersOf(season.prices, night);
   const asked = new Map(
