@@ -106,7 +106,7 @@ async function useGiftCard(page: Page, code: string): Promise<void> {
 /** The night whose page is open has no link, so a click on it does nothing. */
 async function openNight(page: Page, title: string): Promise<void> {
   await page.getByRole('list', { name: 'Dates' }).getByText(title, { exact: true }).click();
-  await page.getByRole('heading', { level: 1, name: title }).waitFor();
+  await page.getByRole('article').first().getByText(title).waitFor();
 }
 
 async function leadsByNode(shop: Shop): Promise<number[]> {

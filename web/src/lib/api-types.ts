@@ -2767,7 +2767,7 @@ export interface paths {
         put?: never;
         /**
          * Sell tickets for cash or at an outside terminal, or give them away.
-         * @description The order is complete at once, unless `payment` is `later` or `basket`. It may include hidden categories and held seats, from publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+         * @description The order is complete at once, unless `payment` is `later` or `basket`. It may include hidden categories and held seats, from publication until 31 days after the show. Send an Idempotency-Key, so that a retry sells nothing twice.
          */
         post: operations["sellAtBoxOffice"];
         delete?: never;
@@ -2802,7 +2802,7 @@ export interface paths {
         };
         /**
          * Box office sales whose buyers are owed money after a cancellation.
-         * @description Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`.
+         * @description Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`. Money that is owed through a basket or for an order that was paid later is recorded with `/paybacks`.
          */
         get: operations["listOwedAtBoxOffice"];
         put?: never;
@@ -2844,7 +2844,7 @@ export interface paths {
         put?: never;
         /**
          * Record money that has arrived for an order that is paid later.
-         * @description The order is complete when one way of paying adds up to its total. Money that comes too late, or is more than the total, is owed to the buyer. Send an Idempotency-Key, so that a retry records nothing twice.
+         * @description The order is complete when its receipts add up to its total. Money that comes too late, or is more than the total, is owed to the buyer. Send an Idempotency-Key, so that a retry records nothing twice.
          */
         post: operations["recordReceipt"];
         delete?: never;
@@ -3232,7 +3232,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The gift cards that the caller has bought. */
+        /** The gift cards that the caller has bought or is paying for. */
         get: operations["listGiftCards"];
         put?: never;
         post?: never;
@@ -5731,11 +5731,17 @@ export interface components {
             /** @description May be empty. */
             memberEmail: string;
             payment: components["schemas"]["BoxOfficePayment"];
+            /** @description The sales with tickets. A basket counts once. */
             orders: number;
             tickets: number;
+            /** @description Without tickets that a basket has paid. */
             refundedTickets: number;
             sales: number;
             refunds: number;
+            /** @description The part of `sales` that is for gift cards. */
+            giftCardSales?: number;
+            /** @description The part of `refunds` that is for gift cards. */
+            giftCardRefunds?: number;
             net: number;
         };
         CashReport: {
@@ -7052,11 +7058,11 @@ export interface components {
             };
         };
         /**
-         * @description In UTC.
+         * @description In the time zone of the request, or else in UTC.
          * @example 2027-12
          */
         Month: string;
-        /** @description What was posted in one month, also for earlier sales, so an amount can be negative. `net` is `sales` plus `covered`, less `fees`, `refunds`, `disputes` and `owed`. */
+        /** @description What was posted in one month, also for earlier sales, so an amount can be negative. `net` is `sales` plus `covered` and `fromBoxOffice`, less `fees`, `refunds`, `disputes`, `owed` and `giftCards`. */
         Statement: {
             month: components["schemas"]["Month"];
             /** @description Orders that were paid, also at the box office. */
@@ -7691,7 +7697,7 @@ export interface components {
             data: {
                 id: components["schemas"]["Id"];
                 orderId: components["schemas"]["Id"];
-                /** @description The gateway's name for the charge. */
+                /** @description The gateway's name for the charge, or `basket` or `box_office`. */
                 stripeId: string;
             };
         };

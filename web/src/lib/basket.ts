@@ -48,8 +48,10 @@ export function addToBasket(entry: Omit<BasketEntry, 'state'>): void {
   keep([...(others.some(isOpen) ? others : []), { ...entry, state: 'open' }]);
 }
 
-export const removeFromBasket = (orderId: string): void =>
+export function removeFromBasket(orderId: string): void {
+  keepGiftCards(orderId, []);
   keep(entries().filter(({ id }) => id !== orderId));
+}
 
 const cardsName = (orderId: string): string => `usher:gift-cards:${orderId}`;
 

@@ -38,6 +38,25 @@ test('the box office refunds its own sale at the counter, and corrects its conta
   expect(screen.queryByRole('button', { name: 'Send the tickets again…' })).toBeNull();
 });
 
+test.each([
+  ['is reserved', { payLater: { byStaff: true, reference: 'RF1', receipts: [], received: 0, due: 22 } }, 'Postal address'],
+  ['was paid online', {}, 'New e-mail address'],
+] as [string, Partial<Sale>, string][])('a guest’s order that %s has one way to correct the contact', async (_, over, field) => {
+  const { user } = await openOrder('box_office', { guest: true, boxOffice: undefined, ...over });
+  const buttons = screen.getAllByRole('button', { name: 'Correct the contact…' });
+  expect(buttons).toHaveLength(1);
+  await user.click(await button('Correct the contact…'));
+  screen.getByLabelText(field);
+});
+
+test('a season that cannot go back says why before it offers the return', async () => {
+  const { server, user, path } = await openOrder('box_office', { season: { id: 'autumn', name: 'Autumn', total: 22, orderIds: [] } });
+  answer(server, `POST ${path}/returns/quotes`, { errors: [{ message: 'A ticket was used' }] }, 409);
+  await user.click(await button('Return the season…'));
+  await screen.findByText('A ticket was used');
+  expect(screen.queryByRole('button', { name: 'Take the season back' })).toBeNull();
+});
+
 test('an order’s mail includes that of the basket which paid it', async () => {
   const venue = venueFor('box_office');
   const basketId = addCounterSale(venue, { items: [], basket: { excess: 0, parts: [] } }).orderId;

@@ -207,6 +207,39 @@ test.each([
   },
 );
 
+test.each([
+  ['valid', {}, 'Autumn', /Season ticket for 2 datesOn this page: .Faust.*\$40\.00/],
+  ['gone', { ticketStatus: 'void' }, 'Faust', /\$20\.00/],
+] as [string, Partial<Order>, string, RegExp][])(
+  'a season’s night that is %s has the right heading when it is opened later',
+  async (_, over, heading, facts) => {
+    const paid = { status: 'complete', seasonId: 'autumn', seasonName: 'Autumn' } as const;
+    const faust = reserve('Faust', 20, { ...paid, ...over });
+    const orderIds = [faust.id, reserve('Medea', 20, paid).id];
+    const season = { id: 'autumn', name: 'Autumn', total: 40, orderIds };
+    answer(server, `GET /api/orders/${faust.id}/payment`, saleOf(faust, { season }));
+    openPage(`/orders/${faust.id}`, server);
+    await screen.findByRole('link', { name: 'Medea' });
+    expect(
+      screen.getByRole('heading', { level: 1, name: heading }).closest('article'),
+    ).toHaveTextContent(facts);
+  },
+);
+
+test('a gift card moves on when the basket’s first order is removed, and is forgotten once paid', async () => {
+  putAside(reserve('Faust', 20));
+  putAside(reserve('Medea', 30));
+  const { user } = openPage('/basket', server);
+  await user.click(await screen.findByRole('button', { name: 'Use a gift card' }));
+  await user.type(await screen.findByLabelText('Gift card code'), `${good_code}{Enter}`);
+  await screen.findByRole('button', { name: 'Pay $25.00' });
+  await user.click(screen.getByRole('button', { name: 'Remove Faust' }));
+  await user.click(screen.getByRole('button', { name: 'Yes, let it go' }));
+  await user.click(await screen.findByRole('button', { name: 'Pay $5.00' }));
+  await screen.findByText('The tickets are yours');
+  await waitFor(() => expect(JSON.stringify({ ...sessionStorage })).not.toContain(good_code));
+});
+
 test.each(['/basket', '/orders/ID'])(
   'a gift card stays applied when %s is loaded again, and is forgotten once paid',
   async (page) => {

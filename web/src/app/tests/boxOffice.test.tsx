@@ -74,6 +74,15 @@ test('a refused address opens its field, which keeps the text', async () => {
   expect(screen.getByLabelText('E-mail')).toHaveValue('kim@');
 });
 
+test('the cash report says how much of the sales and refunds was for gift cards', async () => {
+  const { server, open } = counter();
+  const line = { day: '2026-06-01', memberId: 'ada', memberEmail: '', payment: 'cash', orders: 1, tickets: 1, refundedTickets: 0, sales: 72, refunds: 10, giftCardSales: 50, giftCardRefunds: 10, net: 62 };
+  answer(server, 'GET /api/box-office/report', { timeZone: 'UTC', live: [line], test: [] });
+  open('/box-office');
+  const report = await screen.findByRole('region', { name: 'Cash report: Real money' });
+  expect(report).toHaveTextContent(/SalesRefundsGift cards in salesGift cards in refunds.*\$72\.00\$10\.00\$50\.00\$10\.00$/);
+});
+
 test('test sales are reported apart, and a payout is recorded only after a question', async () => {
   const venue = counter();
   const { server, open } = venue;

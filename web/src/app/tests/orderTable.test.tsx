@@ -1,7 +1,7 @@
 // The table of orders, and the way from the overview to a refund.
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Role } from '@/lib/schema';
+import type { Role, Schemas } from '@/lib/schema';
 import { addCounterSale, bodiesOf, refuseNext, seatId, venueFor } from '@/testing/office';
 import { foundOf, serveOrder } from '@/testing/orders';
 import { answer } from '@/testing/shows';
@@ -34,6 +34,39 @@ function withTwoOrders(role: Role = 'owner') {
     Object.fromEntries(venue.server.requests('GET /api/seller/orders').at(-1)?.query ?? []);
   return { ...venue, kim, found, lastQuery };
 }
+
+test('a row names its season, and counts the valid tickets once some have gone back', async () => {
+  const { open, server, kim } = withTwoOrders();
+  const place = { section: null, row: null, seat: null, price: 11 };
+  const having = (orderId: string, ...states: Schemas['OrderedPlace']['status'][]) =>
+    foundOf(kim, {
+      orderId,
+      tickets: states.map((status, at) => ({ ...place, id: seatId(at), status })),
+    });
+  answer(server, 'GET /api/seller/orders', [
+    { ...having('whole', 'valid', 'valid'), seasonName: 'Autumn' },
+    having('half', 'valid', 'relisted'),
+    having('returned', 'relisted'),
+    { ...having('unpaid', 'unpaid'), orderStatus: 'created' },
+  ]);
+  open('/office/orders');
+  const table = within(await screen.findByRole('table', { name: 'Orders' }));
+  const cells = table
+    .getAllByRole('row')
+    .slice(1)
+    .map((row) =>
+      within(row)
+        .getAllByRole('cell')
+        .map(({ textContent }) => textContent),
+    );
+  expect(cells.map(([, , tickets]) => tickets)).toEqual(['2', '1 of 2 valid', '0 of 1 valid', '1']);
+  expect(cells.map(([, show]) => show?.includes('Season: \u2068Autumn'))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
 
 test('filters are in the address, and go to the server', async () => {
   const { open, show, lastQuery } = withTwoOrders();

@@ -1,8 +1,7 @@
-// What was mailed about an order, sending its tickets again, and correcting a guest's address.
+// What was mailed about an order, and sending its tickets again.
 import { t } from '@lingui/core/macro';
 import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { AddressCorrection } from '@/components/AddressCorrection';
 import { CommandForm } from '@/components/CommandForm';
 import { Disclosure } from '@/components/Disclosure';
 import { ErrorNotice } from '@/components/Notice';
@@ -64,18 +63,17 @@ interface Props {
 export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
   const client = useQueryClient();
   const { sendsMail } = useShop();
-  const path = `/api/orders/${sale.orderId}`;
   const by = operator ? { bearer: operator.token, actsFor: null } : {};
   const { data, error } = useMail(sale.orderId, by);
   // One mail of the basket confirms all the orders that it paid.
   const ofBasket = useMail(sale.basketId, by);
   const mails = [...(data?.mail ?? []), ...(ofBasket.data?.mail ?? [])].sort((a, b) => b.queuedAt.localeCompare(a.queuedAt));
-  async function post(what: 'mail' | 'address', email?: string): Promise<void> {
-    await once(`${what}:${sale.orderId}`, `${path}/${what}`, { email, reason: operator?.reason }, by);
+  async function sendAgain(): Promise<void> {
+    await once(`mail:${sale.orderId}`, `/api/orders/${sale.orderId}/mail`, { reason: operator?.reason }, by);
     await client.invalidateQueries({ queryKey: keys.orders });
   }
   const hasAddress = Boolean(sale.contact?.email) || !(sale.guest ?? sale.boxOffice);
-  const mayCorrect = operator ? sale.guest !== undefined || Boolean(sale.boxOffice) : sale.guest === true;
+  const maySend = mayAct && sendsMail && sale.orderStatus === 'complete' && hasAddress;
   return (
     <>
       <ErrorNotice error={error ?? ofBasket.error} />
@@ -86,14 +84,7 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
         ))}
       </ul>
       {data?.sellerEmail && <a href={`mailto:${encodeURIComponent(data.sellerEmail).replace('%40', '@')}?subject=${sale.orderNumber}`}>{t`Write to the seller: ${{ email: data.sellerEmail }}`}</a>}
-      {mayAct && sendsMail && (
-        <Disclosure
-          items={[
-            sale.orderStatus === 'complete' && hasAddress && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={() => post('mail')} done={t`The mail is on its way.`} /> },
-            mayCorrect && { label: t`Correct the contact…`, form: () => <AddressCorrection run={(email) => post('address', email)} /> },
-          ]}
-        />
-      )}
+      <Disclosure items={[maySend && { label: t`Send the tickets again…`, form: () => <CommandForm label={t`Send them to the buyer`} fields={[]} run={sendAgain} done={t`The mail is on its way.`} /> }]} />
     </>
   );
 }

@@ -43,6 +43,8 @@ function Lines({ title, lines }: { title: string; lines: Line[] }): ReactNode {
   if (lines.length === 0) return null;
   const memberOf = ({ memberId, memberEmail }: Line): string => memberEmail || (memberId === organisation ? t`API key` : memberId);
   const sumOf = (kind: CounterPayment): number => Number(lines.reduce((sum, { payment, net }) => (payment === kind ? sum + net : sum), 0).toFixed(currency.decimals)) || 0;
+  const hasGiftCards = lines.some(({ giftCardSales = 0, giftCardRefunds = 0 }) => giftCardSales + giftCardRefunds > 0);
+  const giftCardHeads = hasGiftCards ? [t`Gift cards in sales`, t`Gift cards in refunds`] : [];
   // The net amount comes early, because a phone shows only the first columns.
   const rows = lines.map((line) => [
     dayText(line.day),
@@ -50,13 +52,13 @@ function Lines({ title, lines }: { title: string; lines: Line[] }): ReactNode {
     paymentNames()[line.payment],
     memberOf(line),
     ...[line.orders, line.tickets, line.refundedTickets].map(formatCount),
-    ...[line.sales, line.refunds].map((amount) => money(amount, currency)),
+    ...[line.sales, line.refunds, ...(hasGiftCards ? [line.giftCardSales, line.giftCardRefunds] : [])].map((amount = 0) => money(amount, currency)),
   ]);
   return (
     <div className={css.stack}>
       <h3>{title}</h3>
       <Figures large figures={(['cash', 'terminal', 'transfer'] as const).filter((kind) => kind !== 'transfer' || lines.some(({ payment }) => payment === kind)).map((kind) => [paymentNames()[kind], sumOf(kind)])} />
-      <Table label={t`Cash report: ${{ mode: title }}`} head={[t`Day`, t`Net`, t`Payment`, t`Member`, t`Orders`, t`Tickets`, t`Refunded tickets`, t`Sales`, t`Refunds`]} rows={rows} />
+      <Table label={t`Cash report: ${{ mode: title }}`} head={[t`Day`, t`Net`, t`Payment`, t`Member`, t`Orders`, t`Tickets`, t`Refunded tickets`, t`Sales`, t`Refunds`, ...giftCardHeads]} rows={rows} />
     </div>
   );
 }

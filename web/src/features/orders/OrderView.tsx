@@ -10,6 +10,7 @@ import { useAnnounced } from '@/lib/announce';
 import { noteInBasket } from '@/lib/basket';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
+import { isolated } from '@/lib/format';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { occasionText, seasonText } from '@/lib/occasion';
 import { patiently } from '@/lib/patiently';
@@ -83,11 +84,6 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
   useDocumentTitle(order && t`Order: ${{ title: order.ticket.title }}`);
   useEffect(() => order && noteInBasket(order), [order]);
-  const [seenUnpaid, setSeenUnpaid] = useState<string>();
-  if (seenUnpaid !== id) {
-    const now = order && isUnpaid(order) ? id : undefined;
-    if (now !== seenUnpaid) setSeenUnpaid(now);
-  }
 
   if (!order) {
     return query.failureReason ? (
@@ -101,7 +97,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const ownPasses = passes.filter((pass) => pass.orderId === order.id);
   return (
     <>
-      {isOpen ? <UnpaidHead order={order} /> : <Paper order={order} expired={expired} history={history} isJustPaid={seenUnpaid === id} />}
+      {isOpen ? <UnpaidHead order={order} /> : <Paper order={order} expired={expired} history={history} />}
       <div className={css.split}>
         <div className={css.side}>
           <Stage order={order} expired={expired} history={history} passes={ownPasses} />
@@ -120,20 +116,21 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   );
 }
 
-/** A buyer who has just paid for a season sees the whole of it, and not the one night whose page this is. */
-function Paper({ order, expired, history, isJustPaid }: Omit<OutcomeProps, 'passes'> & { isJustPaid: boolean }) {
+/** A night of a season is headed by the whole season, unless only this night has ended. */
+function Paper({ order, expired, history }: Omit<OutcomeProps, 'passes'>) {
   const isGone = hasNoTicketLeft(order);
-  const isNewSeason = isJustPaid && order.seasonId !== undefined && !isGone;
-  const sale = useSale(order, isNewSeason || isGone);
-  const season = isNewSeason ? sale?.season : undefined;
+  const seasonName = isGone || order.showCancelled ? undefined : order.seasonName;
+  const sale = useSale(order, seasonName !== undefined || isGone);
+  const season = seasonName === undefined ? undefined : sale?.season;
+  const night = [order.ticket.title, occasionText(order.show)].filter(Boolean).join(' · ');
   const stamp = isAllExchanged(sale, order) ? { text: t`Exchanged`, tone: 'quiet' as const } : stampOf(order, expired);
   return (
     <TicketPaper
       hero
       hasSerial={false}
       id={order.ticket.id}
-      title={season?.name ?? order.ticket.title}
-      occasion={season ? seasonText(season.orderIds.length) : occasionText(order.show)}
+      title={seasonName ?? order.ticket.title}
+      occasion={seasonName === undefined ? occasionText(order.show) : <>{season && seasonText(season.orderIds.length)}<br />{t`On this page: ${{ night: isolated(night) }}`}</>}
       price={season?.total ?? totalOf(order)}
       state={order.status === 'cancelled' || isGone ? 'void' : 'open'}
       stamp={expired && history.length === 0 ? null : stamp}

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { Check } from '@/components/Check';
 import { CommandForm } from '@/components/CommandForm';
+import { ErrorNotice } from '@/components/Notice';
 import { money } from '@/lib/format';
 import { useReturnQuote } from '@/lib/returnQuote';
 import type { Sale, Schemas } from '@/lib/schema';
@@ -69,7 +70,7 @@ function Return({
   const command = useSaleCommand();
   const [waiveFee, setWaiveFee] = useState(false);
   const currency = useCurrency();
-  const { data: quote } = useReturnQuote(sale.orderId, { ...form, waiveFee });
+  const { data: quote, error } = useReturnQuote(sale.orderId, { ...form, waiveFee });
   const confirm = {
     question,
     consequence: t`The tickets stop being valid, and their places go back on sale. This cannot be undone.`,
@@ -92,15 +93,19 @@ function Return({
           {quote.fee > 0 && t`The seller keeps a fee of ${{ fee: money(quote.fee, currency) }}.`}
         </p>
       )}
-      <CommandForm
-        label={label}
-        look="danger"
-        fields={[]}
-        confirm={confirm}
-        run={() =>
-          command(async () => onReturned(await returnTickets(sale, { ...form, waiveFee })))
-        }
-      />
+      {error ? (
+        <ErrorNotice error={error} />
+      ) : (
+        <CommandForm
+          label={label}
+          look="danger"
+          fields={[]}
+          confirm={confirm}
+          run={() =>
+            command(async () => onReturned(await returnTickets(sale, { ...form, waiveFee })))
+          }
+        />
+      )}
     </>
   );
 }

@@ -19,6 +19,7 @@ import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { isOpen } from '../counter/SellTickets';
 import { ShowCounter } from '../seats/Counter';
+import { rememberExchange } from './UnfinishedExchange';
 
 interface Props {
   sale: Sale;
@@ -39,6 +40,10 @@ export function Exchange({ sale, oldShowId, onClose }: Props): ReactNode {
     orderId: sale.orderId,
     ticketIds: chosen.map(({ ticketId }) => ticketId),
     waiveFee,
+  };
+  const onReserved = ({ orderId }: Sale): void => {
+    rememberExchange(sale.orderId, orderId);
+    navigate(`/office/orders/${orderId}`);
   };
   return (
     <Section
@@ -74,7 +79,7 @@ export function Exchange({ sale, oldShowId, onClose }: Props): ReactNode {
               selection={selection}
               code={code}
               exchange={exchange}
-              onReserved={({ orderId }) => navigate(`/office/orders/${orderId}`)}
+              onReserved={onReserved}
             />
           )}
         </ShowCounter>

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { AddressCorrection } from '@/components/AddressCorrection';
 import { CommandForm } from '@/components/CommandForm';
 import { Disclosure } from '@/components/Disclosure';
 import { Notice } from '@/components/Notice';
@@ -14,8 +15,10 @@ import {
 import { isValid } from '@/features/sales/refundable';
 import { contactFacts, Facts } from '@/features/sales/SaleFacts';
 import { command } from '@/lib/api';
+import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import type { Sale } from '@/lib/schema';
+import { useShop } from '@/lib/shop';
 import type { Desk, Found } from './desk';
 
 interface Props {
@@ -26,6 +29,7 @@ interface Props {
 }
 
 export function OrderBuyer({ desk, sale, buyer, isAtCounter }: Props): ReactNode {
+  const { sendsMail } = useShop();
   const [mustReprint, setMustReprint] = useState(false);
   const hasContact = Object.values(sale.contact ?? {}).some(Boolean);
   const facts = contactFacts({
@@ -39,6 +43,12 @@ export function OrderBuyer({ desk, sale, buyer, isAtCounter }: Props): ReactNode
       close();
     };
   const corrects = isAtCounter && (sale.boxOffice ?? sale.payLater) !== undefined;
+  // Of an order that was bought online, staff can correct only a guest's e-mail address.
+  const redirects =
+    sendsMail &&
+    (desk.operator
+      ? (sale.guest ?? sale.boxOffice) !== undefined
+      : isAtCounter && sale.guest === true);
   return (
     <>
       {facts.some(([, value]) => value) ? (
@@ -54,9 +64,14 @@ export function OrderBuyer({ desk, sale, buyer, isAtCounter }: Props): ReactNode
       )}
       <Disclosure
         items={[
-          corrects && {
+          (corrects || redirects) && {
             label: t`Correct the contact…`,
-            form: (close) => <CorrectContact sale={sale} onDone={closing(close)} />,
+            form: (close) =>
+              corrects ? (
+                <CorrectContact sale={sale} onDone={closing(close)} />
+              ) : (
+                <Redirection desk={desk} orderId={sale.orderId} />
+              ),
           },
           corrects &&
             hasContact && {
@@ -72,6 +87,21 @@ export function OrderBuyer({ desk, sale, buyer, isAtCounter }: Props): ReactNode
       />
     </>
   );
+}
+
+function Redirection({ desk: { operator }, orderId }: { desk: Desk; orderId: string }): ReactNode {
+  const client = useQueryClient();
+  const run = async (email: string): Promise<void> => {
+    const by = operator ? { bearer: operator.token, actsFor: null } : {};
+    await once(
+      `address:${orderId}`,
+      `/api/orders/${orderId}/address`,
+      { email, reason: operator?.reason },
+      by,
+    );
+    await client.invalidateQueries({ queryKey: keys.orders });
+  };
+  return <AddressCorrection run={run} />;
 }
 
 function OperatorsErasure({ desk, orderId }: { desk: Desk; orderId: string }): ReactNode {

@@ -30,6 +30,7 @@ import { OwedBehind } from './OwedBehind';
 import { PayByBasket } from './PayByBasket';
 import { Related } from './Related';
 import { TicketChanges } from './TicketChanges';
+import { UnfinishedExchange } from './UnfinishedExchange';
 import { ValueDetails } from './ValueDetails';
 
 /** The operator's read enters the audit log, so it is repeated only after a change. */
@@ -138,6 +139,7 @@ function Details({
               (sale.boxOffice ?? sale.payLater?.byStaff) && <PrintTickets sale={sale} />
             }
           >
+            {isAtCounter && <UnfinishedExchange oldId={sale.orderId} />}
             <OrderTickets
               sale={sale}
               people={people}

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/Badge';
 import { DataTable } from '@/components/DataTable';
-import { formatCount, formatDateTime, money } from '@/lib/format';
+import { formatCount, formatDateTime, isolated, money } from '@/lib/format';
 import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { wallClock } from '@/lib/venueTime';
@@ -24,6 +24,16 @@ const twoLines = (first: string, second: string | false | undefined): ReactNode 
     )}
   </>
 );
+
+/** The standing is about the money, and does not say how many tickets are left. */
+function ticketsOf({ orderStatus, tickets }: Found): string {
+  if (!tickets) return formatCount(1);
+  const all = formatCount(tickets.length);
+  const valid = tickets.filter(({ status }) => status === 'valid').length;
+  return orderStatus === 'complete' && valid < tickets.length
+    ? t`${{ valid: formatCount(valid) }} of ${all} valid`
+    : all;
+}
 
 export function OrderRows({
   desk,
@@ -58,18 +68,18 @@ export function OrderRows({
         },
         {
           header: t`Show`,
-          cell: ({ show, title, tickets }) =>
-            twoLines(
-              show?.title ?? title,
-              tickets?.length === 0 ? t`Basket or gift card` : show && wallClock(show.startsAt),
-            ),
+          cell: ({ show, title, tickets, seasonName }) => (
+            <>
+              {twoLines(
+                show?.title ?? title,
+                tickets?.length === 0 ? t`Basket or gift card` : show && wallClock(show.startsAt),
+              )}
+              {seasonName && <small>{t`Season: ${{ name: isolated(seasonName) }}`}</small>}
+            </>
+          ),
           isUnlabelled: true,
         },
-        {
-          header: t`Tickets`,
-          cell: ({ tickets }) => formatCount(tickets?.length ?? 1),
-          isNumber: true,
-        },
+        { header: t`Tickets`, cell: ticketsOf, isNumber: true },
         { header: t`Total`, cell: ({ total = 0 }) => money(total, currency), isNumber: true },
         {
           header: t`Status`,
