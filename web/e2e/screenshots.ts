@@ -57,9 +57,11 @@ test.runIf(forReadme)('the pictures of the README', async () => {
   await fillDemo(house.url);
   const [buyer] = await house.signedIn('buyer', { viewport: { width: 1200, height: 860 }, reducedMotion: 'reduce' });
   const { page } = buyer;
+  await page.setViewportSize({ width: 1040, height: 1272 }); // two rows of three posters
   await buyer.goto('/');
   await page.waitForFunction(() => document.images.length > 0 && [...document.images].every(({ complete }) => complete));
   await page.screenshot({ path: '../docs/images/home.jpg', quality: 85 });
+  await page.setViewportSize({ width: 1200, height: 860 });
   await page.getByRole('link', { name: 'A Midsummer Night\'s Dream', exact: true }).first().click();
   await page.getByRole('region', { name: 'Dates' }).getByRole('link').first().click();
   const map = page.getByRole('application', { name: 'Seat map' });
