@@ -131,6 +131,10 @@ test('staff sell a gift card, a basket and a season, exchange a ticket, and the 
   await expect
     .poll(() => textOf(page, 'Finish the exchange'))
     .toContain('Goes back to the buyer $4.00');
+  await page.goBack();
+  await sees(page, 'An exchange is not finished');
+  await inspect(page, 'counter-unfinished');
+  await follow(page, 'Finish the exchange');
   await press(page, 'Issue the tickets');
   await payBack(page, '$4.00');
   await page
@@ -138,10 +142,29 @@ test('staff sell a gift card, a basket and a season, exchange a ticket, and the 
     .getByRole('link')
     .click();
   await sees(page, 'Exchanged or returned');
+  expect(await page.getByText('An exchange is not finished').count()).toBe(0);
   await inspect(page, 'counter-exchanged');
+
+  await goTo(page, 'Orders');
+  await page.getByRole('row', { name: /Hamlet.*Season: .Autumn.*0 of 1 valid/ }).waitFor();
+  await inspect(page, 'counter-orders');
+
+  // An address that is corrected on one order of a basket applies to both.
+  await page
+    .getByRole('row', { name: /toby@example.com/ })
+    .getByRole('link')
+    .first()
+    .click();
+  await press(page, 'Correct the contact…');
+  await fill(page, { 'E-mail': 'belch@example.com' });
+  await press(page, 'Save the contact');
+  await sees(page, 'Print them again.');
+  await goTo(page, 'Orders');
+  await expect.poll(() => page.getByRole('row', { name: /belch@example.com/ }).count()).toBe(2);
 
   await goTo(page, 'Box office');
   await expect.poll(() => textOf(page, 'Cash report')).toContain('Cash$50.00Card terminal$36.00');
+  expect(await textOf(page, 'Cash report')).toContain('$50.00$0.00$25.00$0.00');
 });
 
 test('a holder renews at the counter, a taken seat is named, and a return brings a gift card', async () => {
