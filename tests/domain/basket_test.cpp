@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/domain/sales/basket_money.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "tests/domain/booked_sale.hpp"
 
 namespace basket_test {
@@ -188,6 +189,20 @@ TEST_CASE_FIXTURE(Exchange, "a recovered refund that a gift card cannot hold is 
   card.run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
   CHECK(card.last().origin == Refund::Origin::dashboard);
   CHECK(free_value_of(card.order) == Money{});
+}
+
+TEST_CASE("the recovered refund of a lost exchange is unexplained until staff repeat it") {
+  Sale sale{booked_sale::Payouts::none, {2'400}};
+  RefundReport report{"re_1", RefundId::mint(0, 4, 9), Refund::Status::succeeded, {400}};
+  report.purpose = RefundPurpose{.attempt = 1};
+  sale.run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
+  CHECK(unexplained_refunds(sale.order) == Money{400});
+
+  Order::RequestRefund again = sale.request();
+  again.amount = Money{400};
+  sale.run(again);
+  CHECK(unexplained_refunds(sale.order) == Money{});
+  CHECK(accepted_refunds(sale.paid()) == Money{400});
 }
 
 TEST_CASE("each exchanged ticket bears its share of an earlier refund, and its fee") {

@@ -401,7 +401,13 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
 
 Money unexplained_refunds(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
-  if (!payment || (!order.basket && contributions_of(*payment).empty())) return {};
+  // A restore may have lost the exchange that caused such a refund, and with it the contribution.
+  const auto is_recovered_amount = [](const Refund& each) {
+    return each.origin == Refund::Origin::shop_operator && each.attempt && each.tickets.empty();
+  };
+  if (!payment || (!order.basket && contributions_of(*payment).empty() &&
+                   std::ranges::none_of(payment->refunds, is_recovered_amount)))
+    return {};
   const auto gone = position_rules::returns_of(order, *payment);
   return std::max(Money{gone.sent + gone.manual - position_rules::promised_of(order, *payment)},
                   {});

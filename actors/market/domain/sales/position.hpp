@@ -52,7 +52,7 @@ namespace usher {
 // The refunds that are pending or have succeeded, whoever made them.
 [[nodiscard]] Money accepted_refunds(const Order::Payment& payment);
 // What a basket or its source has refunded beyond what it was asked for. A restore has lost the
-// refund of the order that it was for.
+// refund or the exchange that it was for.
 [[nodiscard]] Money unexplained_refunds(const Order::State& order);
 // What open and lost disputes have withdrawn.
 [[nodiscard]] Money disputed_of(const Order::State& order);
