@@ -13,6 +13,13 @@ bool has_expired(const Record& record) {
   return cancelled != nullptr && cancelled->reason != Order::Reason::by_buyer;
 }
 
+// The basket's own decline is counted, and not that of each order in it.
+bool follows_basket(const Record& record) {
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  const auto* declined = event ? std::get_if<Order::PaymentDeclined>(&*event) : nullptr;
+  return declined != nullptr && declined->reason == Order::basket_unpaid_reason;
+}
+
 // The automatic refund of a late payment is counted by the Refunded event that follows it.
 bool completes_refund(const Record& record) {
   const auto event = decode_event<Order>(record.type, record.schema, record.payload);
@@ -46,7 +53,7 @@ void Sales::count_one(const Record& record) {
       add(has_expired(record) ? orders_expired : orders_cancelled);
       break;
     case RecordType::order_payment_declined:
-      add(payments_declined);
+      if (!follows_basket(record)) add(payments_declined);
       break;
     case RecordType::order_refunded:
       add(payments_refunded);

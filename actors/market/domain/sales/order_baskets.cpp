@@ -124,7 +124,7 @@ Order::Decision decide_basket(const Order::State& order, const Order::Conclude& 
       return settle_payment(order, payment, Order::Captured{std::string{Order::basket_charge}},
                             now);
     return settle_payment(order, payment,
-                          Order::Refused{std::string{Order::written_off_reason},
+                          Order::Refused{std::string{Order::basket_unpaid_reason},
                                          std::string{decline::payment_not_charged}},
                           now);
   }

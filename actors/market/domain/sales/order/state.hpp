@@ -39,6 +39,7 @@ struct OrderModel {
 
   // What the buyer of a payment that the operator wrote off is told.
   static constexpr std::string_view written_off_reason = "The payment did not go through.";
+  static constexpr std::string_view basket_unpaid_reason = "The basket was not paid.";
   // And of one that the order has not waited for any longer.
   static constexpr std::string_view unclear_reason =
       "The payment service never said whether your card was charged, so the order is cancelled. "
