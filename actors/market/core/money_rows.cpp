@@ -45,10 +45,10 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
         (payee_owes || (may_be_at_risk && share_at_risk(order, payment) != Money{})))
       add(MoneyList::of_payee, payment.at);
   }
-  if (order.gift_card && order.captured_payment()) {
+  if (order.gift_card && order.captured_payment())
     times[money_prefix(MoneyList::sold_gift_cards, order.gift_card->seller)] = -order.ended_at;
-    times[money_prefix(MoneyList::bought_gift_cards, order.buyer)] = -order.ended_at;
-  }
+  if (order.gift_card && order.status != Order::Status::cancelled)
+    times[money_prefix(MoneyList::bought_gift_cards, order.buyer)] = -order.placed_at;
   if (order.pay_later() && !order.has_ended() && (!order.season() || order.season()->is_last()))
     times[money_prefix(MoneyList::reserved, order.show.value().seller)] = order.deadline;
   if (const auto stranded = stranded_tickets(order); !stranded.empty())

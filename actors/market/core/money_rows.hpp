@@ -22,7 +22,7 @@ enum class MoneyList : std::uint8_t {
   reserved = 7,         // the payee's unpaid orders that are paid later, by their deadline
   unfunded = 8,         // a refund waits for money in the shop's balance at the gateway
   sold_gift_cards = 9,  // the payee's, newest first
-  bought_gift_cards = 10,  // the same for their buyer, in the payee's place
+  bought_gift_cards = 10,  // also unpaid ones; their buyer is in the payee's place
 };
 constexpr MoneyList last_of(MoneyList) { return MoneyList::bought_gift_cards; }
 

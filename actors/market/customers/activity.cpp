@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -46,7 +47,11 @@ Step each_order(Invocation call, UserId user, Visit<OrderRow> visit) {
   const auto read = [call, user](const PageRequest& page) {
     return call.market.orders.orders_of(user, page);
   };
-  return each_row<OrderRow>(call, std::move(user), read, visit);
+  co_await each_row<OrderRow>(call, user, read, visit);
+  const auto read_cards = [call, user](const PageRequest& page) {
+    return call.market.ledger.orders_in(MoneyList::bought_gift_cards, user, page);
+  };
+  co_return co_await each_row<OrderRow>(call, user, read_cards, visit);
 }
 
 Step each_listing(Invocation call, UserId user, Visit<TicketRow> visit) {

@@ -10,7 +10,7 @@ template <class Row>
 using Visit = Step (*)(Invocation call, UserId user, Row row);
 
 // Each stops at the first visit that is refused.
-Step each_order(Invocation call, UserId user, Visit<OrderRow> visit);
+Step each_order(Invocation call, UserId user, Visit<OrderRow> visit);  // and each gift card
 Step each_listing(Invocation call, UserId user, Visit<TicketRow> visit);
 Step each_held_ticket(Invocation call, UserId user, Visit<TicketRow> visit);  // bought or received
 Step each_show(Invocation call, UserId user, Visit<ShowSummary> visit);
