@@ -4546,7 +4546,7 @@ paths:
       summary: Sell tickets for cash or at an outside terminal, or give them away.
       description: >-
         The order is complete at once, unless `payment` is `later` or `basket`. It may include hidden categories and held seats, from
-        publication until the show ends. Send an Idempotency-Key, so that a retry sells nothing twice.
+        publication until 31 days after the show. Send an Idempotency-Key, so that a retry sells nothing twice.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4600,7 +4600,8 @@ paths:
       operationId: listOwedAtBoxOffice
       summary: Box office sales whose buyers are owed money after a cancellation.
       description: >-
-        Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`.
+        Pay each at the counter, and record that with `POST /api/orders/{id}/refunds`. Money that is
+        owed through a basket or for an order that was paid later is recorded with `/paybacks`.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
@@ -4650,7 +4651,7 @@ paths:
       operationId: recordReceipt
       summary: Record money that has arrived for an order that is paid later.
       description: >-
-        The order is complete when one way of paying adds up to its total. Money that comes too late, or
+        The order is complete when its receipts add up to its total. Money that comes too late, or
         is more than the total, is owed to the buyer. Send an Idempotency-Key, so that a retry records nothing twice.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -5270,7 +5271,7 @@ paths:
     get:
       tags: [gift cards]
       operationId: listGiftCards
-      summary: The gift cards that the caller has bought.
+      summary: The gift cards that the caller has bought or is paying for.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Limit'}
@@ -8688,11 +8689,13 @@ components:
         memberId: {type: string, description: Who sold or refunded. For an API key it is the organisation.}
         memberEmail: {type: string, description: May be empty.}
         payment: {$ref: '#/components/schemas/BoxOfficePayment'}
-        orders: {type: integer}
+        orders: {type: integer, description: The sales with tickets. A basket counts once.}
         tickets: {type: integer}
-        refundedTickets: {type: integer}
+        refundedTickets: {type: integer, description: Without tickets that a basket has paid.}
         sales: {type: number}
         refunds: {type: number}
+        giftCardSales: {type: number, description: The part of `sales` that is for gift cards.}
+        giftCardRefunds: {type: number, description: The part of `refunds` that is for gift cards.}
         net: {type: number}
     CashReport:
       type: object
@@ -9849,12 +9852,13 @@ components:
             reason: {type: string}
             at: {type: string, format: date-time}
             count: {type: integer, description: Refusals in a row.}
-    Month: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$', description: In UTC., examples: ['2027-12']}
+    Month: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$', description: 'In the time zone of the request, or else in UTC.', examples: ['2027-12']}
     Statement:
       type: object
       description: >-
         What was posted in one month, also for earlier sales, so an amount can be negative.
-        `net` is `sales` plus `covered`, less `fees`, `refunds`, `disputes` and `owed`.
+        `net` is `sales` plus `covered` and `fromBoxOffice`, less `fees`, `refunds`, `disputes`, `owed`
+        and `giftCards`.
       required: [month, count, sales, fees, refunds, disputes, owed, covered, net, paid, closing]
       properties:
         month: {$ref: '#/components/schemas/Month'}
@@ -10446,7 +10450,7 @@ components:
           properties:
             id: {$ref: '#/components/schemas/Id'}
             orderId: {$ref: '#/components/schemas/Id'}
-            stripeId: {type: string, description: The gateway's name for the charge.}
+            stripeId: {type: string, description: "The gateway's name for the charge, or `basket` or `box_office`."}
     RefundUpdatedEvent:
       type: object
       description: A refund changed what the buyer is owed or has been sent.

@@ -127,6 +127,14 @@ class AtTheBoxOffice(WithAccount):
         codes = codes_in(self.pdf(f"/api/orders/{basket['id']}/tickets.pdf"))
         self.assertEqual([self.seller.scan({"code": code}) for code in codes], ["201"] * 2)
 
+    def test_a_corrected_contact_gives_its_address_to_the_other_orders(self) -> None:
+        self.buyer.pay(*self.orders)
+        accepted(self.buyer.call("PUT", self.orders[0], "/contact", name="Kim Li",
+                                 email="right@example.com"))
+        self.assertEqual([picked(self.sale(order["id"])["contact"], "name", "email")
+                          for order in self.orders],
+                         [["Kim Li", "right@example.com"], ["Kim Lee", "right@example.com"]])
+
     def test_an_order_without_an_address_joins_the_others(self) -> None:
         self.clerk.pay(self.clerk.hold(self.shows[0], email=""), *self.orders)
         self.assert_paid(70)
@@ -159,6 +167,16 @@ class Rules(TwoShows):
         self.settles_at(lambda: self.status(*self.orders), UNPAID)
         self.buyer.pay(*self.orders)
         self.assert_paid(50)
+
+    def test_the_metrics_count_a_baskets_decline_once(self) -> None:
+        def declines() -> int:
+            text = self.node.get("/metrics", self.operator.headers).text
+            return int(re.findall(r"(?m)^usher_payments_declined_total (\d+)", text)[0])
+
+        before = declines()
+        self.assertEqual(self.buyer.try_pay(*self.orders, card="chargeDeclined").status, 402)
+        self.buyer.pay(*self.orders)
+        self.settles_at(declines, before + 1)
 
     def test_another_amount_than_the_buyer_saw_is_not_charged(self) -> None:
         self.assert_error(self.buyer.try_pay(*self.orders, due=49.99), REFUSED, "due")

@@ -407,6 +407,18 @@ class Mail(TwoNights):
         self.assertRegex(self.mails(self.guest, "")[1].text,
                          r"(?s)credited with \D*28\.00.*fee of \D*2\.00.*remaining \D*12\.00")
 
+    def test_a_cancellation_refunds_an_earlier_fee_and_says_so(self) -> None:
+        self.edit(self.friday, exchangeFee=2, returnFee=2, returnHoursBefore=24)
+        self.guest.pay(self.guest.exchange(self.guest.buy(self.friday), self.saturday))
+        accepted(self.member.call("POST", self.member.buy(self.friday), "/refunds"))
+        self.assertNotIn("fees", self.only_mail(self.member, "Refund").text)
+        self.cancel(self.friday)
+        self.assert_money(gateway=40)
+        for buyer in self.guest, self.member:
+            self.settles_at(lambda buyer=buyer: sum(
+                "2.00" in mail.text and "fees for earlier returns" in mail.text
+                for mail in self.mails(buyer, "Refund")), 1)
+
     def test_a_corrected_address_follows_an_exchange_both_ways(self) -> None:
         old = self.guest.buy(self.friday, 2)
         new = self.guest.exchange(old, self.saturday)

@@ -7,7 +7,7 @@ from http.client import HTTPException
 from basket_shop import CHALLENGE, REFUSED, BasketShop, in_hours
 from buyers import Buyer, Clerk, GuestBuyer, accepted, cards, order_in
 from mail_server import text_in
-from office_shop import picked
+from office_shop import PERIOD, picked
 from person import PASSWORD, Person
 from program import eventually, serve_cluster
 from shared_shop import together
@@ -65,7 +65,9 @@ class WithAccount(CardShop):
         self.assertEqual([first["amount"], again, self.valid(order)], [18, first, [1]])
         self.assertGreaterEqual(self.buyer.call("POST", order, "/returns", **body).status, 400)
         code = self.buyer.code_of({"id": first["giftCardId"], "token": first.get("token")})
-        self.assertIn(code, text_in(self.only_mail(self.buyer, "Your gift card").pdf))
+        mail = self.only_mail(self.buyer, "Your gift card")
+        self.assertIn(code, text_in(mail.pdf))
+        self.assertRegex(mail.text, r"(?s)tickets that you returned.*return fee of \D*2\.00")
         self.assertEqual([each["total"] for each in self.documents(order["id"], 2)], [40, -18])
         self.assert_paid(40, gift_cards=18)
         self.assertEqual([self.balance(code), self.available(self.show)], [18, 49])
@@ -92,6 +94,13 @@ class AtTheBoxOffice(WithAccount):
         self.assert_money(counter=25, gift_cards=5)
         [month] = self.seller.does("GET", "seller/statements")["test"]
         self.assertEqual(picked(month, "giftCards", "fromBoxOffice"), [5, 25])
+
+    def test_the_cash_report_has_gift_cards_apart(self) -> None:
+        self.clerk.buy(self.show)
+        accepted(self.clerk.call("POST", self.clerk.buy_gift_card(25), "/refunds", amount=10))
+        [line] = self.seller.does("GET", f"box-office/report?{PERIOD}")["test"]
+        self.assertEqual(picked(line, "sales", "giftCardSales", "refunds", "giftCardRefunds"),
+                         [45, 25, 10, 10])
 
     def test_staff_give_credit_after_the_deadline_and_can_waive_the_fee(self) -> None:
         order = self.member.buy(self.show)
@@ -156,6 +165,17 @@ class Selling(CardShop):
         accepted(self.clerk.call("POST", card, "/refunds"))
         self.assert_money()
         self.settles_at(lambda: self.seller.tries("DELETE", "users/me", password=PASSWORD), "204")
+
+    def test_an_account_does_not_close_while_its_card_is_being_paid(self) -> None:
+        card = self.buyer.pay_alone(order_in(self.buyer.try_gift_card(25)), CHALLENGE)
+        self.assertIn("account_in_use", self.ann.tries("DELETE", "users/me", password=PASSWORD))
+        accepted(self.buyer.call("DELETE", card))
+        self.settles_at(lambda: self.ann.tries("DELETE", "users/me", password=PASSWORD), "204")
+
+    def test_blocking_a_buyer_cancels_the_unpaid_card(self) -> None:
+        card = order_in(self.buyer.try_gift_card(25))
+        self.block(self.ann)
+        self.settles_at(lambda: self.status(card), ["cancelled"])
 
     def test_a_blocked_seller_sells_no_card(self) -> None:
         card = order_in(self.buyer.try_gift_card(25))

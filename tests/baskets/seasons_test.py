@@ -7,7 +7,7 @@ from typing import Any
 
 from basket_shop import REFUSED, BasketShop, in_hours
 from buyers import Buyer, Clerk, GuestBuyer, Order, accepted, cards, order_in
-from mail_server import codes_in
+from mail_server import codes_in, text_in
 from office_shop import picked
 from person import SHOW, floor
 from shared_shop import together
@@ -50,6 +50,12 @@ class WithAccount(SeasonShop):
         self.assert_paid(200)
         codes = codes_in(self.only_mail(self.buyer, "Your tickets").pdf)
         self.assertEqual([self.seller.scan({"code": code}) for code in codes], ["201"] * 6)
+
+    def test_the_tickets_and_the_invoices_name_the_season(self) -> None:
+        order = self.subscribe(self.buyer, 1)
+        tickets = text_in(self.only_mail(self.buyer, "Your tickets").pdf)
+        self.assertEqual(tickets.count('Floor, season ticket "Summer"'), 3)
+        self.assertIn("(Summer)", self.printed(self.documents(order["id"], 1)[0]))
 
     def test_a_repeated_order_reserves_once(self) -> None:
         first = self.buyer.try_season(self.season, key="once").json
@@ -141,6 +147,7 @@ class Saving(SeasonShop):
                 ("showIds", {"showIds": [first, self.seated_show("B")[0]]}),
                 ("prices", {"prices": []}),
                 ("prices", {"prices": [{"category": "Box", "price": 100}]}),
+                ("prices", {"prices": [{"category": "Floor", "price": 0}]}),
                 ("prices", {"prices": [{"category": "Floor", "price": -1}]})):
             with self.subTest(body):
                 answer = self.try_season(self.shows, **body)
@@ -229,6 +236,11 @@ class Ordering(SeasonShop):
         self.settles_at(lambda: self.status(nights[1]), ["cancelled"])
         self.buyer.pay(order, due=round(100 - self.sale(nights[1]["id"])["total"], 2))
         self.assertEqual(self.valid(*nights), [1, 0, 1])
+
+    def test_a_code_extras_and_paying_later_are_refused_at_their_fields(self) -> None:
+        for field, value in ("code", "X"), ("extras", [{"name": "Shirt"}]), ("payLater", True):
+            answer = self.buyer.try_season(self.season, **{field: value})
+            self.assertEqual([answer.status, answer.json["errors"][0]["field"]], [400, field])
 
     def test_a_blocked_seller_sells_no_season(self) -> None:
         self.block(self.seller)
@@ -379,6 +391,12 @@ class Renewals(SeasonShop):
             self.assertEqual(payer.sale(order)["holdUntil"][:10], "2038-01-31")
             payer.pay(order, due=total)
             self.assertEqual(self.status(*self.orders_of(order)), ["complete"] * 2)
+
+    def test_the_mail_lists_the_dates_in_order(self) -> None:
+        self.subscribe(self.member, 1)
+        self.renew_all()
+        text = self.only_mail(self.member, "Renew your season").text
+        self.assertEqual(re.findall(r"(?m)^- .*\b(1[45])\b.*2038", text), ["14", "15"])
 
     def test_a_renewal_is_one_reservation_whose_deadline_moves_for_all_nights(self) -> None:
         self.subscribe(self.member, 1)

@@ -27,6 +27,7 @@ struct Pass {
   OrderId order = {};
   std::string reference = {};    // for the door; empty if the code is
   std::string void_reason = {};  // for its buyer, if it was voided without a refund
+  std::string season = {};       // its name, among the passes of an order that is one of its nights
 };
 
 // Which sold tickets to list.

@@ -25,6 +25,19 @@ struct AudienceService::Readers {
   RunningTotals& totals;
 };
 
+// A gift card is a second bit beside `is_refund`, so that other movements keep the bytes that
+// release 0.4.0 reads. No gift card exists while such a node is in the cluster.
+void put(ByteWriter& out, const CounterMovement& x) {
+  const std::uint64_t flags = (x.is_refund ? 1U : 0U) | (x.is_gift_card ? 2U : 0U);
+  PutEach{out}(x.at, x.member, x.tender, flags, x.is_test, x.tickets, x.amount);
+}
+void get(ByteReader& in, CounterMovement& x) {
+  std::uint64_t flags = 0;
+  GetEach{in}(x.at, x.member, x.tender, flags, x.is_test, x.tickets, x.amount);
+  x.is_refund = (flags & 1) != 0;
+  x.is_gift_card = (flags & 2) != 0;
+}
+
 namespace audience_query {
 namespace {
 
@@ -201,6 +214,7 @@ CounterMovement movement_of(const OrderId&, const Order::State& order, std::size
   CounterMovement movement{order.ended_at,    sale.member,    sale.tender,  index > 0,
                            payment.is_test(), order.places(), order.total()};
   if (order.basket) movement.tickets = order.basket->tickets;
+  movement.is_gift_card = order.gift_card.has_value();
   if (!is_sale) {
     movement.at = payment.at;
     movement.tickets = 0;

@@ -30,6 +30,7 @@ struct CounterMovement {
   bool is_test = false;
   std::uint64_t tickets = 0;
   Money amount;
+  bool is_gift_card = false;
 };
 
 // Whether a search may find the order. The operator searches without a seller, and finds all.

@@ -55,13 +55,10 @@ Task<Seen<Order>> supported_order(Invocation call, OrderId id) {
 // season, but for no other order of a basket.
 Task<std::vector<OrderId>> bought_with(Invocation call, OrderId id, Seen<Order> order) {
   const bool is_staff = call.caller.user != order.state->buyer;
-  while (order.state->basket_terms() && order.state->basket_terms()->replaces) {
-    id = order.state->basket_terms()->replaces.value().order;
-    order = co_await current_order(call, id);
-  }
-  std::vector<OrderId> orders{id};
-  if (const SeasonNight* season = order.state->season()) orders = season->nights;
-  const Order::Payment* payment = order.state->captured_payment();
+  const auto first = co_await order_before_exchanges(call, id, order);
+  std::vector<OrderId> orders{first.id};
+  if (const SeasonNight* season = first.state.season()) orders = season->nights;
+  const Order::Payment* payment = first.state.captured_payment();
   std::vector<OrderRow> more;
   if (is_staff && payment && payment->basket()) {
     more = co_await orders_bought_by(call, payment->basket()->basket);
@@ -82,6 +79,23 @@ Task<Seen<Order>> redirect(const Invocation& call, OrderId id, const Order::Stat
   Contact contact = order.contact.value_or(Contact{});
   contact.email = std::move(email);
   return store(call, id, order, std::move(contact));
+}
+
+// The named order must come last, so that a repeat after a failure still finds the wrong address.
+Task<> redirect_others(Invocation call, OrderId id, Seen<Order> order, std::string email) {
+  const std::string wrong = order.state->contact.value_or(Contact{}).email;
+  auto others = co_await bought_with(call, id, order);
+  std::erase(others, id);
+  for (const OrderId& other : others) {
+    const auto read = co_await attempt(current_order(call, other));
+    auto moved = read;
+    if (read && order_of_guest(read->state->buyer) && read->state->contact &&
+        read->state->contact->email == wrong)
+      moved = co_await attempt(redirect(call, other, *read->state, email));
+    if (!moved && std::holds_alternative<Failure>(moved.error().why))
+      co_return tl::unexpected{moved.error()};
+  }
+  co_return {};
 }
 
 }  // namespace
@@ -110,6 +124,8 @@ Task<Seen<Order>> set_contact(Invocation call, OrderId id, Contact contact) {
   }
   if (order.guest && is_allowed && contact != Contact{})
     contact.email = order.contact.value_or(Contact{}).email;
+  if (order_of_guest(order.buyer) && contacts::is_correction(order, contact.email))
+    co_await contacts::redirect_others(call, id, sale.order, contact.email);
   co_return co_await contacts::store(call, id, order, std::move(contact));
 }
 
@@ -120,19 +136,7 @@ Task<Seen<Order>> correct_address(Invocation call, OrderId id, std::string email
     co_return rejected_as(
         Rejection::contact_not_changeable,
         phrase("The order belongs to an account, whose owner can change its address"));
-  // This order comes last, so that a repeat after a failure still finds the wrong address.
-  const std::string wrong = before->contact.value_or(Contact{}).email;
-  auto others = co_await contacts::bought_with(call, id, order);
-  std::erase(others, id);
-  for (const OrderId& other : others) {
-    const auto read = co_await attempt(current_order(call, other));
-    auto moved = read;
-    if (read && order_of_guest(read->state->buyer) && read->state->contact &&
-        read->state->contact->email == wrong)
-      moved = co_await attempt(contacts::redirect(call, other, *read->state, email));
-    if (!moved && std::holds_alternative<Failure>(moved.error().why))
-      co_return tl::unexpected{moved.error()};
-  }
+  co_await contacts::redirect_others(call, id, order, email);
   co_return co_await contacts::redirect(call, id, *before, std::move(email));
 }
 

@@ -59,13 +59,10 @@ std::vector<GivenAnswer> carried_answers(const Order::State& old,
 }
 
 // A basket may have other orders beside a season, so this starts from the nights.
-Task<std::vector<OrderRow>> orders_of_season(Invocation call, Seen<Order> order) {
-  while (!order.state->season()) {
-    const OrderId replaced = order.state->basket_terms()->replaces.value().order;
-    order = co_await current_order(call, replaced);
-  }
+Task<std::vector<OrderRow>> orders_of_season(Invocation call, OrderId named, Seen<Order> order) {
+  const auto first = co_await order_before_exchanges(call, named, order);
   std::vector<OrderRow> orders;
-  for (const OrderId& id : order.state->season()->nights) {
+  for (const OrderId& id : first.state.season()->nights) {
     const auto night = co_await current_order(call, id);
     if (!night.state->captured_payment()) continue;
     orders.push_back({id, night.version, *night.state});
@@ -94,7 +91,7 @@ Task<BasketPlan> plan_return(Invocation call, WantedSurrender wanted, Seen<Order
     const auto tickets = surrender_of(wanted.order.id, named, wanted, Surrender::ticket_return);
     co_return co_await with_tickets(call, plan, tickets);
   }
-  const auto nights = co_await orders_of_season(call, order);
+  const auto nights = co_await orders_of_season(call, wanted.order.id, order);
   for (const OrderRow& night : nights) {
     if (const SeasonNight* season = night.state.season()) plan.title = season->name;
     if (!has_tickets_left(night.state)) continue;

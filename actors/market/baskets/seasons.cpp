@@ -13,6 +13,7 @@
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/market/shows/allocation/order_terms.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
@@ -187,9 +188,7 @@ std::vector<std::uint64_t> count_seats(const Show::State& show, const SeatPlan& 
                                        const std::string& bitmap) {
   std::vector<std::uint64_t> in_plan(plan.categories.size()), counts(show.categories.size());
   for (SeatIndex seat = 0; seat < plan.seats.size(); ++seat)
-    if (const std::size_t place = plan.place_of(seat); place / 8 < bitmap.size())
-      in_plan[plan.seats[seat].category] +=
-          static_cast<unsigned char>(bitmap[place / 8]) >> place % 8 & 1U;
+    if (has_seat(bitmap, plan.place_of(seat))) ++in_plan[plan.seats[seat].category];
   const Show::CategoryIndex index{show.categories};
   for (std::size_t i = 0; i < in_plan.size(); ++i)
     if (const auto found = index.find(show.plan.category_for(plan.categories[i])))
@@ -324,11 +323,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
     night.nights.resize(night.position + (is_placed ? 1 : 0));
     co_await attempt(seasons::drop_nights(call, night.nights));
     const Phrase name = seasons::night_name(*dates.shows[night.position].state);
-    if (is(refusal, Rejection::waiting_room))
-      refusal = rejected_as(
-                    Rejection::not_on_sale,
-                    phrase("A season is not sold online while one of its dates has a waiting room"))
-                    .value();
+    if (is(refusal, Rejection::waiting_room)) refusal = season_has_waiting_room().value();
     if (is(refusal, Rejection::account_required) && message_of(refusal).empty())
       set_message(
           refusal,

@@ -38,8 +38,9 @@ Task<Seen<Invoicer>> finish_batch(Invocation call, UserId seller, Seen<Invoicer>
   co_return co_await call.market.invoices.ask(seller, finish, options);
 }
 
-std::string supply_text(const Occasion& show) {
-  return show.title + ", " + readable_time(show.starts_at, show.time_zone) + ", " + show.place();
+std::string supply_text(const Occasion& show, const SeasonNight* season) {
+  return show.title + ", " + readable_time(show.starts_at, show.time_zone) + ", " + show.place() +
+         (season ? " (" + season->name + ')' : "");
 }
 
 Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
@@ -55,7 +56,7 @@ Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
     auto draft = next_document(row.id, row.state);
     const auto show = occasions.find(row.state.show.value().id);
     if (!draft || show == occasions.end() || lines >= lines_max) continue;
-    if (draft->index == 0) draft->supply = supply_text(show->second);
+    if (draft->index == 0) draft->supply = supply_text(show->second, row.state.season());
     lines += draft->lines.size();
     drafts.push_back(*std::move(draft));
   }

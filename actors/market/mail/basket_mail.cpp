@@ -21,8 +21,8 @@ class BasketLetter : Letter {
   [[nodiscard]] MailText confirmation() const {
     const BasketNow& basket = details_.basket;
     std::string body = line(
-        "Your order is confirmed: {count, plural, one {# ticket} other {# tickets}} for "
-        "\"{name}\", total {amount}.");
+        "Your order is confirmed: {count, plural, one {# ticket} other {# tickets}}, total "
+        "{amount}.");
     if (basket.is_exchange)
       body += line("The tickets that you gave in exchange are no longer valid.");
     if (!basket.credit.empty()) body += line("They were credited with {text}.", basket.credit);
@@ -47,11 +47,18 @@ class BasketLetter : Letter {
   }
 
   [[nodiscard]] MailText gift_card() const {
+    const BasketNow& basket = details_.basket;
+    std::string origin;
+    if (basket.is_exchange)
+      origin =
+          line("This gift card is for the tickets that you returned, which are no longer valid.");
+    if (!basket.fee.empty())
+      origin += line("The return fee of {text} is already deducted.", basket.fee);
     return {
         say("Your gift card for {amount}"),
         line("Your gift card for {amount} is attached. Whoever has its code can spend it, so "
              "keep it private. It does not expire, and can be spent in parts.") +
-            line("The link shows its code and its balance:") +
+            origin + line("The link shows its code and its balance:") +
             url(details_.guest_page.empty() ? "/orders/" + request_.about : details_.guest_page)};
   }
 
@@ -103,20 +110,29 @@ BasketNow sums_of(const Basket& basket, const Currency& currency, const Language
 }  // namespace
 }  // namespace basket_mail
 
+Task<std::string> fee_text(Invocation call, OrderId basket, Currency currency, Language language) {
+  const auto paid = co_await call.market.orders.get(basket, call.deadline());
+  Money fee;
+  for (const BasketPart& part : paid.state->basket.value().parts) {
+    if (part.kind != BasketPart::Kind::tickets) continue;
+    const auto old = co_await call.market.orders.get(part.order, call.deadline());
+    if (const Contribution* given = find_contribution(*old.state, basket))
+      fee.minor += given->fee.minor;
+  }
+  co_return fee == Money{} ? "" : language.amount(fee, currency);
+}
+
 Task<MailFacts> facts_of_basket(Invocation call, MailRequest request, Seen<Order> paid,
                                 Currency currency, Language language) {
   const Basket& basket = paid.state->basket.value();
   const auto recipient = co_await recipient_of(call, request, std::nullopt);
   MailFacts facts;
   facts.basket = basket_mail::sums_of(basket, currency, language);
+  if (facts.basket.is_exchange)
+    facts.basket.fee =
+        co_await fee_text(call, OrderId::parse(request.about).value(), currency, language);
   facts.order.is_at_counter = basket.for_orders.counter.has_value();
   for (const BasketPart& part : basket.parts) {
-    if (part.kind == BasketPart::Kind::tickets) {
-      const auto old = co_await call.market.orders.get(part.order, call.deadline());
-      const Contribution* given =
-          find_contribution(*old.state, OrderId::parse(request.about).value());
-      if (given && given->fee != Money{}) facts.basket.fee = language.amount(given->fee, currency);
-    }
     if (part.kind != BasketPart::Kind::order) continue;
     const auto order = co_await basket_mail::paid_order(call, part.order);
     auto page = co_await basket_mail::page_of(call, request, recipient.name, part.order,

@@ -11,6 +11,8 @@ inline constexpr std::size_t mailed_basket_tickets_max = 200;
 // Leaves out the orders that have gone to another buyer or address meanwhile.
 Task<MailFacts> facts_of_basket(Invocation call, MailRequest request, Seen<Order> basket,
                                 Currency currency, Language language);
+// What the seller has kept of the tickets that went into this basket, or empty if nothing.
+Task<std::string> fee_text(Invocation call, OrderId basket, Currency currency, Language language);
 [[nodiscard]] MailText basket_text(const MailRequest& request, const MailDetails& details);
 
 }  // namespace usher

@@ -47,7 +47,7 @@ class Letter {
   // "Hamlet, Mon 14 Jun 2027, 19:30, Town Hall"
   [[nodiscard]] std::string dated_title() const {
     const auto& show = details_.occasion;
-    if (!show || details_.order.season_nights > 0) return name_;
+    if (!show || !details_.order.season_nights.empty()) return name_;
     return name_ + ", " + language_.time(show->starts_at, show->time_zone) +
            (show->venue.empty() ? "" : ", " + one_line(show->venue));
   }

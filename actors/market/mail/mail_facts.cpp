@@ -7,6 +7,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/gifts.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
@@ -70,6 +71,13 @@ std::int64_t claimed_back(const Order::Payment& payment) {
   return sum;
 }
 
+bool has_kept_a_fee(const Order::Payment& payment) {
+  return std::ranges::any_of(payment.refunds,
+                             [](const Refund& each) { return each.kept.has_value(); }) ||
+         std::ranges::any_of(contributions_of(payment),
+                             [](const Contribution& each) { return each.fee != Money{}; });
+}
+
 void add_extras_and_terms(const Order::State& order, OrderNow& now) {
   if (order.resale) now.resale_fee = std::min(order.resale->fee.value_or(Money{}), order.total());
   if (!order.show) return;
@@ -105,6 +113,7 @@ OrderNow order_now(const Order::State& order) {
   for (const Order::Payment& payment : order.payments) {
     now.refunded.minor += accepted_refunds(payment).minor;
     if (payment.has_dispute_in(Dispute::Status::lost)) now.is_charged_back = true;
+    if (order.is_called_off && has_kept_a_fee(payment)) now.gets_fee_back = true;
     now.owed.minor -= balances_of(order, payment)[LedgerAccount::owed];
   }
   now.withheld = withheld_of(order);
@@ -129,6 +138,17 @@ OrderNow order_now(const Order::State& order) {
     if (returned.void_reason) now.void_reason = *returned.void_reason;
   add_extras_and_terms(order, now);
   return now;
+}
+
+Task<std::vector<Occasion>> nights_of(Invocation call, std::vector<OrderId> orders) {
+  std::vector<Occasion> nights;
+  for (const OrderId& id : orders) {
+    const auto order = co_await call.market.orders.get(id, call.deadline());
+    const auto show = co_await show_summary(call, order.state->clearer());
+    nights.push_back(show.occasion);
+  }
+  std::ranges::sort(nights, {}, &Occasion::starts_at);
+  co_return nights;
 }
 
 }  // namespace
@@ -167,6 +187,10 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (order) facts.order = order_now(*order);
   if (order && request.kind == MailKind::gift_card) {
     facts.tickets = co_await printable_gift_card(call, *order, currency, language, shop_url);
+    if (const Order::Payment* paid = order->captured_payment(); paid && paid->basket()) {
+      facts.basket.is_exchange = true;
+      facts.basket.fee = co_await fee_text(call, paid->basket()->basket, currency, language);
+    }
     co_return facts;
   }
   if (order && (request.kind == MailKind::confirmation || asks_to_pay(request.kind)))
@@ -175,7 +199,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   const bool is_about_renewal =
       asks_to_pay(request.kind) || request.kind == MailKind::reservation_lapsed;
   if (order && order->season() && is_about_renewal) {
-    facts.order.season_nights = order->season()->nights.size();
+    facts.order.season_nights = co_await nights_of(call, order->season()->nights);
     facts.order.due = request.amount;
   }
   if (request.kind == MailKind::gift) {

@@ -150,6 +150,9 @@ class OrderLetter : Letter {
       body = line(
           "{amount} for \"{name}\" is being refunded to the card that you paid with.\nYour bank "
           "may take several days to show it.");
+    if (details_.order.gets_fee_back)
+      body += line(
+          "When a show is cancelled, the fees for earlier returns and exchanges are refunded too.");
     return {say("Refund: {title}"), body + validity_line() + resold_line() + order_link()};
   }
 
@@ -233,6 +236,14 @@ class OrderLetter : Letter {
     return text.empty() ? text : line("Your seats:") + text;
   }
 
+  [[nodiscard]] std::string night_lines() const {
+    std::string text;
+    for (const Occasion& night : details_.order.season_nights)
+      text += "- " + one_line(night.title) + ", " +
+              language_.time_at_venue(night.starts_at, night.time_zone) + '\n';
+    return text;
+  }
+
   [[nodiscard]] std::string extra_lines() const {
     std::string text;
     for (const auto& [name, quantity] : details_.order.extras)
@@ -255,11 +266,11 @@ class OrderLetter : Letter {
     const bool is_reminder = request_.kind == MailKind::payment_reminder;
     const std::string zone = details_.occasion ? details_.occasion->time_zone : "UTC";
     const std::string deadline = language_.time_with_zone(details_.order.pay_by, zone);
-    if (details_.order.season_nights > 0)
+    if (!details_.order.season_nights.empty())
       return {say("Renew your season: {title}"),
               line("We are holding your seats on the {text} dates of \"{name}\", total {amount}.",
-                   std::to_string(details_.order.season_nights)) +
-                  seat_lines() + number_line() +
+                   std::to_string(details_.order.season_nights.size())) +
+                  night_lines() + seat_lines() + number_line() +
                   line("Please renew by {text}, or the seats go on sale.", deadline) +
                   line("You can pay at the box office, or by card with the link below.") +
                   url(own_page("/orders/" + request_.about))};

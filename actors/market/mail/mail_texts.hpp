@@ -46,7 +46,8 @@ struct OrderNow {
   std::vector<std::string> seats = {};  // that it still has, in the recipient's language
   bool has_invoice = false;
   bool is_gift_card = false;
-  std::size_t season_nights = 0;  // of a renewal
+  std::vector<Occasion> season_nights = {};  // of a renewal, the earliest first
+  bool gets_fee_back = false;  // of a return or an exchange before its show was cancelled
   // Of an order that is paid later.
   TimeMs pay_by = 0;
   Money due = {};  // by transfer
@@ -62,7 +63,7 @@ struct BasketNow {
     bool is_cancelled = false;
   };
   std::vector<Order> orders = {};
-  bool is_exchange = false;
+  bool is_exchange = false;          // or a return for a gift card
   std::string from_gift_cards = {};  // these have their currency, or are empty
   std::string excess = {};
   std::string credit = {};

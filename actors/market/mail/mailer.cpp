@@ -383,7 +383,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
     details.organizer = facts.show->organizer;
     details.message = facts.message;
     // The recipient knows the show by the title that was removed, and a renewal by its season.
-    if (facts.show->is_taken_down || facts.order.season_nights > 0)
+    if (facts.show->is_taken_down || !facts.order.season_nights.empty())
       details.occasion->title = request.title;
   }
   const MailText text = mail_text(request, details);

@@ -28,6 +28,12 @@ std::string name_on(const Pass& pass, const Order::State* order) {
   return order->answers->name_at(*position);
 }
 
+std::string category_text(const std::string& category, const Pass& pass, const Language& language) {
+  if (pass.season.empty()) return category;
+  return language.say("{text}, season ticket \"{name}\"",
+                      {{"text", category}, {"name", pass.season}});
+}
+
 void add_rule_of_entry(PrintedTicket& page, const Ticket::State& ticket, const ShowSummary& show,
                        const Language& language) {
   const auto all = entry_times(show, show.occasion.starts_at);
@@ -74,7 +80,8 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
     page.facts.push_back({language.say("Venue"), occasion.place()});
     page.facts.push_back({language.say("Seat"), seat_text(ticket.seat, language)});
     if (ticket.seat.category < show->categories.size())
-      page.facts.push_back({language.say("Category"), show->categories[ticket.seat.category]});
+      page.facts.push_back({language.say("Category"),
+                            category_text(show->categories[ticket.seat.category], pass, language)});
   }
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
   page.facts.push_back({language.say("Price"), language.amount(paid, currency)});

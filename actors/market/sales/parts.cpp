@@ -119,6 +119,14 @@ Task<std::vector<OrderRow>> replacements_of(Invocation call, Seen<Order> order) 
   co_return orders;
 }
 
+Task<OrderRow> order_before_exchanges(Invocation call, OrderId id, Seen<Order> order) {
+  while (order.state->basket_terms() && order.state->basket_terms()->replaces) {
+    id = order.state->basket_terms()->replaces.value().order;
+    order = co_await current_order(call, id);
+  }
+  co_return OrderRow{id, order.version, *order.state};
+}
+
 Task<> require_undisputed_sources(Invocation call, Seen<Order> order) {
   std::vector<OrderId> sources;
   std::set<OrderId> traced;

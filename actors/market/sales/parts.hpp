@@ -18,6 +18,8 @@ Task<> follow_baskets(Invocation call, OrderId id);
 Task<std::vector<OrderRow>> orders_bought_by(Invocation call, OrderId first);
 // The orders that its tickets were exchanged for, and so on.
 Task<std::vector<OrderRow>> replacements_of(Invocation call, Seen<Order> order);
+// The order whose tickets began the exchanges that have led to this one. Without any, it is itself.
+Task<OrderRow> order_before_exchanges(Invocation call, OrderId id, Seen<Order> order);
 
 // Rejected as payment_disputed if a dispute is open or lost for a charge behind this order, which
 // has reached it through a basket. The order checks its own charge itself.

@@ -21,38 +21,36 @@ Answered<UserId> user_of(const Invocation& call) {
   return call.user();
 }
 
-// The box office prints what it has sold, because a guest cannot sign in.
-Task<UserId> holder_for(Invocation call, OrderId id) {
-  const auto order = co_await call.market.orders.get(id, call.deadline());
-  const bool was_sold_by_staff = order.state->counter() || order.state->is_from_box_office();
-  if (!was_sold_by_staff || call.caller.user == order.state->buyer) co_return user_of(call);
-  co_await authorise(call, Action::sell_at_counter, *order.state->payee());
-  co_return order.state->buyer;
-}
-
-Task<UserId> holder_for(Invocation call, TicketId) { co_return user_of(call); }
-
 using Pages = std::vector<PrintedTicket>;
 
-template <class AnId>
-Task<Pages> own_pages(Invocation call, AnId id, Currency currency, Language language) {
-  call.caller = co_await holder_for(call, id);
+// The box office prints what it has sold, because a guest cannot sign in.
+Task<Pages> own_pages(Invocation call, OrderId id, Seen<Order> order, Currency currency,
+                      Language language) {
+  const bool was_sold_by_staff = order.state->counter() || order.state->is_from_box_office();
+  if (was_sold_by_staff && call.caller.user != order.state->buyer) {
+    co_await authorise(call, Action::sell_at_counter, *order.state->payee());
+    call.caller = order.state->buyer;
+  } else {
+    call.caller = co_await user_of(call);
+  }
   co_return co_await printable_tickets(call, id, currency, language);
 }
 
 Task<Pages> pages_for(Invocation call, TicketId id, Currency currency, Language language) {
-  return own_pages(std::move(call), id, currency, std::move(language));
+  call.caller = co_await user_of(call);
+  co_return co_await printable_tickets(call, id, currency, language);
 }
 
 // A basket has those of its orders that the caller may print.
 Task<Pages> pages_for(Invocation call, OrderId id, Currency currency, Language language) {
   const auto order = co_await call.market.orders.get(id, call.deadline());
-  if (!order.state->basket) co_return co_await own_pages(call, id, currency, language);
+  if (!order.state->basket) co_return co_await own_pages(call, id, order, currency, language);
   co_await view_sale(call, id);
   Pages all;
   for (const BasketPart& part : order.state->basket->parts) {
     if (part.kind != BasketPart::Kind::order) continue;
-    const auto pages = co_await attempt(own_pages(call, part.order, currency, language));
+    const auto paid = co_await call.market.orders.get(part.order, call.deadline());
+    const auto pages = co_await attempt(own_pages(call, part.order, paid, currency, language));
     if (!pages && !is(pages.error(), Rejection::not_owner)) co_return tl::unexpected{pages.error()};
     if (pages) all.insert(all.end(), pages->begin(), pages->end());
     if (all.size() > mailed_basket_tickets_max)

@@ -147,7 +147,12 @@ Reply post_season_order(Context& context, const Request& request, const JsonValu
   auto items = co_await read_order_request(body, dates.season.shows.front());
   if (!items.code.empty())
     co_return field_error(code::invalid_code, phrase("A code does not apply to a season"), "code");
-  items.additions.answers.given = co_await read_answers(body);
+  items =
+      co_await with_additions(std::move(items), body, context.options.validation, shopper.is_staff);
+  if (!items.additions.extras.empty())
+    co_return field_error(code::invalid_order, phrase("A season cannot have extras"), "extras");
+  if (items.additions.pay_later)
+    co_return field_error(code::invalid_order, phrase("A season must be paid at once"), "payLater");
   items.additions.language = language_of(request).tag();
   const auto claimed = co_await attempt_of(context, request);
   SeasonOrder wanted{

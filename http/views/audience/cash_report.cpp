@@ -11,6 +11,9 @@ void CashReport::add(const CounterMovement& movement) {
   if (!movement.is_refund && movement.tickets > 0) ++sums.orders;
   (movement.is_refund ? sums.refunded_tickets : sums.tickets) += movement.tickets;
   add_bounded(movement.is_refund ? sums.refunds : sums.sales, movement.amount);
+  if (movement.is_gift_card)
+    add_bounded(movement.is_refund ? sums.gift_card_refunds : sums.gift_card_sales,
+                movement.amount);
 }
 
 std::set<UserId> CashReport::members() const {
@@ -33,6 +36,8 @@ void CashReport::write(JsonWriter& json, const Addresses& addresses,
       json.field("tickets", sums.tickets).field("refundedTickets", sums.refunded_tickets);
       write_money(json, "sales", sums.sales, currency);
       write_money(json, "refunds", sums.refunds, currency);
+      write_money(json, "giftCardSales", sums.gift_card_sales, currency);
+      write_money(json, "giftCardRefunds", sums.gift_card_refunds, currency);
       write_money(json, "net", {sums.sales.minor - sums.refunds.minor}, currency);
       json.end_object();
     }

@@ -29,6 +29,8 @@ class CashReport {
     std::uint64_t refunded_tickets = 0;
     Money sales;
     Money refunds;
+    Money gift_card_sales;
+    Money gift_card_refunds;
   };
   using Key = std::tuple<bool, std::string, UserId, Tender>;  // is_test, day, member, tender
 

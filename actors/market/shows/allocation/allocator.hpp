@@ -73,6 +73,12 @@ struct Availability {
   AddedField<std::vector<std::uint64_t>, 13> held_but_taken = {};
 };
 
+// For a bitmap like Availability::free_seats.
+[[nodiscard]] inline bool has_seat(const std::string& bitmap, std::uint64_t place) {
+  return place / 8 < bitmap.size() &&
+         (static_cast<unsigned char>(bitmap[place / 8]) >> place % 8 & 1U) != 0;
+}
+
 struct WaitingPlace {
   std::uint64_t position = 0;  // from 1; 0: not waiting
   std::string category;        // empty: any

@@ -502,13 +502,10 @@ std::vector<std::uint32_t> Inventory::best(std::size_t quota, std::size_t count,
 
 std::vector<std::uint32_t> Inventory::best_among(const std::string& allowed, std::size_t quota,
                                                  std::size_t count, bool together) {
-  const auto has = [](const std::string& seats, std::uint64_t place) {
-    return place / 8 < seats.size() &&
-           (static_cast<unsigned char>(seats[place / 8]) >> place % 8 & 1U) != 0;
-  };
   std::vector<SeatIndex> excluded;
   for (std::uint64_t place = 0; place < seats_by_place_.size(); ++place)
-    if (is_seat(place) && !is_accessible_[place] && has(free_seats_, place) && !has(allowed, place))
+    if (is_seat(place) && !is_accessible_[place] && has_seat(free_seats_, place) &&
+        !has_seat(allowed, place))
       picker_.take(excluded.emplace_back(seat_at(place)));
   auto found = best(quota, count, together);
   for (const SeatIndex seat : excluded) picker_.release(seat);

@@ -92,6 +92,12 @@ Answered<Answers> answers_for(const Show::State& show, const Allocator::Hold& ho
   return *std::move(answers);
 }
 
+tl::unexpected<Refusal> season_has_waiting_room() {
+  return rejected_as(
+      Rejection::not_on_sale,
+      phrase("A season is not sold online while one of its dates has a waiting room"));
+}
+
 Answered<void> check_additions(const Inventory& inventory, const Allocator::Hold& hold) {
   if (hold.tickets() + hold.extras() > Order::lines_max)
     return rejected_as(
@@ -99,9 +105,7 @@ Answered<void> check_additions(const Inventory& inventory, const Allocator::Hold
         phrase("An order can have at most {0} tickets and extras", Order::lines_max));
   const BasketTerms* terms = hold.basket_terms();
   if (terms && terms->season && !hold.counter && inventory.show().details.waiting_room != 0)
-    return rejected_as(
-        Rejection::not_on_sale,
-        phrase("A season is not sold online while one of its dates has a waiting room"));
+    return season_has_waiting_room();
   if (hold.pay_later() && !hold.counter) return order_terms::check_paying_later(inventory, hold);
   return {};
 }
@@ -194,6 +198,7 @@ OrderedShow priced_order(const Inventory& inventory, const Allocator::Hold* hold
   if (grant) ordered.code = grant->code;
   if (hold && hold->counting) {
     ordered.counting = hold->counting;
+    // A season always has a price, and an exchange starts from tickets that were issued.
     ordered.counting->needs_proof &= !terms && order_terms::total_of(ordered) == Money{};
   }
   if (hold && hold->pay_later()) ordered.pay_later = *hold->pay_later();

@@ -13,7 +13,8 @@ inline constexpr DurationMs late_counter_sales_ms_max = DurationMs{31} * 86'400'
 [[nodiscard]] bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold,
                                           TimeMs now);
 [[nodiscard]] TimeMs deadline_for(const Show::State& show, const Allocator::Hold& hold, TimeMs now);
-// The number of lines, and whether it may be paid later.
+[[nodiscard]] tl::unexpected<Refusal> season_has_waiting_room();
+// The number of lines, whether it may be paid later, and the rules for a night of a season.
 [[nodiscard]] Answered<void> check_additions(const Inventory& inventory,
                                              const Allocator::Hold& hold);
 [[nodiscard]] Answered<void> check_extra(const Show::Category& extra, const WantedExtra& wanted);
