@@ -17,7 +17,7 @@ namespace usher::http {
 // The pool of the request's network address.
 [[nodiscard]] UserId network_pool(const Context& context, const Request& request);
 // `caller` may be an account, a visitor or a guest. The last two are proved if the request also
-// has the session of a confirmed account.
+// has the session of a confirmed account. Without a `caller`, the result has no payer.
 RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller);
 // See Allocator::Hold::ties. `typed_address` is a guest's, or empty.
 [[nodiscard]] std::vector<std::uint64_t> ties_of(const Context& context, const Request& request,

@@ -20,6 +20,17 @@ TEST_CASE("a link works for its key and purpose until it expires") {
   CHECK_FALSE(read_link_token("other", MailKind::reset_password, token, 0));
 }
 
+TEST_CASE("a signed ID has its released form and works only for its key, however many are in use") {
+  const auto key = [](int number) { return "key " + std::to_string(number); };
+  for (int number = 0; number < 20; ++number) {
+    const auto token = signed_id(key(number), TokenKind::visitor, OrderId{}, 5);
+    CHECK(read_signed_id(key(number), TokenKind::visitor, token));
+    CHECK_FALSE(read_signed_id(key(number + 1), TokenKind::visitor, token));
+  }
+  CHECK(signed_id(key(0), TokenKind::visitor, OrderId{}, 5) ==
+        "uv_0000000000000000000000005_03177ddb3b000784d4c366313c59ff62");
+}
+
 TEST_CASE("an account requests three reset links an hour") {
   Account::State account{ann, "ann@example.com", "hash"};
   const auto requests = [&](TimeMs now) {

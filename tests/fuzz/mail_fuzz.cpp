@@ -38,7 +38,7 @@ void check_round_trip(const std::string& input) {
 int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string input{reinterpret_cast<const char*>(data), size};
   demand(!read_link_token("key", MailKind::reset_password, input, 0));
-  demand(!read_place_token("key", 1, input, 0));
+  demand(!read_place_token(place_key("key", 1), input, 0));
   check_round_trip<Mail>(input);
   check_round_trip<AuditEntry>(input);
   check_round_trip<WaitingRoom>(input);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <map>
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
@@ -15,6 +16,16 @@ namespace {
 
 std::string purpose_key(std::string_view key, std::string_view purpose) {
   return to_hex(hmac_of(key_for_signing(key), "usher token " + std::string{purpose}));
+}
+
+// Every request of a guest has a signed ID, so each thread keeps the few keys that sign them.
+const std::string& signed_id_key(std::string_view key) {
+  constexpr std::size_t kept_keys_max = 8;
+  thread_local std::map<std::string, std::string, std::less<>> kept;
+  const std::string_view signing_key = key_for_signing(key);
+  if (const auto found = kept.find(signing_key); found != kept.end()) return found->second;
+  if (kept.size() == kept_keys_max) kept.clear();
+  return kept.emplace(signing_key, purpose_key(key, "signed id")).first->second;
 }
 
 bool names_address(MailKind purpose) {
@@ -124,7 +135,7 @@ std::optional<InvitationLink> read_invitation_token(std::string_view key, std::s
 std::string signed_id(std::string_view key, TokenKind kind, const OrderId& id, TimeMs epoch) {
   constexpr std::size_t signature_bytes = 16;
   const std::string text = token_prefix(kind) + id.hex() + std::to_string(epoch) + '_';
-  return text + to_hex(hmac_of(purpose_key(key, "signed id"), text).substr(0, signature_bytes));
+  return text + to_hex(hmac_of(signed_id_key(key), text).substr(0, signature_bytes));
 }
 
 bool has_kind(std::string_view token, TokenKind kind) {
@@ -146,17 +157,19 @@ std::uint64_t visitor_id(std::string_view key, const RoomId& room, const UserId&
   return ByteReader{hash}.u64();
 }
 
-std::string place_token(std::string_view key, std::uint64_t visitor,
-                        const WaitingRoom::Place& place, TimeMs now) {
-  return seal_fields(purpose_key(key, "place " + to_hex(visitor)), now + WaitingRoom::place_kept_ms,
-                     place.stage, place.arrival, place.until);
+PlaceKey place_key(std::string_view key, std::uint64_t visitor) {
+  return {purpose_key(key, "place " + to_hex(visitor))};
 }
 
-std::optional<WaitingRoom::Place> read_place_token(std::string_view key, std::uint64_t visitor,
-                                                   std::string_view token, TimeMs now) {
+std::string place_token(const PlaceKey& key, const WaitingRoom::Place& place, TimeMs now) {
+  return seal_fields(key.text, now + WaitingRoom::place_kept_ms, place.stage, place.arrival,
+                     place.until);
+}
+
+std::optional<WaitingRoom::Place> read_place_token(const PlaceKey& key, std::string_view token,
+                                                   TimeMs now) {
   WaitingRoom::Place place;
-  if (!unseal_fields(purpose_key(key, "place " + to_hex(visitor)), token, now, place.stage,
-                     place.arrival, place.until))
+  if (!unseal_fields(key.text, token, now, place.stage, place.arrival, place.until))
     return std::nullopt;
   return place;
 }

@@ -72,10 +72,13 @@ struct SignedId {
 // WaitingRoom::Visit::visitor. A place token is bound to it, and so to one show and one user.
 [[nodiscard]] std::uint64_t visitor_id(std::string_view key, const RoomId& room,
                                        const UserId& user);
-[[nodiscard]] std::string place_token(std::string_view key, std::uint64_t visitor,
-                                      const WaitingRoom::Place& place, TimeMs now);
-[[nodiscard]] std::optional<WaitingRoom::Place> read_place_token(std::string_view key,
-                                                                 std::uint64_t visitor,
+struct PlaceKey {
+  std::string text;
+};
+[[nodiscard]] PlaceKey place_key(std::string_view key, std::uint64_t visitor);
+[[nodiscard]] std::string place_token(const PlaceKey& key, const WaitingRoom::Place& place,
+                                      TimeMs now);
+[[nodiscard]] std::optional<WaitingRoom::Place> read_place_token(const PlaceKey& key,
                                                                  std::string_view token,
                                                                  TimeMs now);
 

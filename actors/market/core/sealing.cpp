@@ -67,13 +67,15 @@ std::string mac_with(MacContext& context, std::string_view key, std::string_view
 // Preparing a key takes as long as signing a token, so each thread keeps its last few.
 std::string hmac_of(std::string_view key, std::string_view text) {
   struct Prepared {
-    std::string key;  // empty: none
+    std::string key;       // empty: none
+    std::size_t hash = 0;  // spares most of the slow comparisons in constant time
     MacContext context;
   };
   constexpr std::size_t kept_keys = 8, kept_key_bytes_max = 256;
   thread_local std::array<Prepared, kept_keys> kept;
-  const auto found = std::ranges::find_if(kept, [key](const Prepared& each) {
-    return !key.empty() && each.key.size() == key.size() &&
+  const std::size_t hash = std::hash<std::string_view>{}(key);
+  const auto found = std::ranges::find_if(kept, [key, hash](const Prepared& each) {
+    return each.hash == hash && !key.empty() && each.key.size() == key.size() &&
            CRYPTO_memcmp(each.key.data(), key.data(), key.size()) == 0;
   });
   const bool is_kept = found != kept.end();
@@ -83,6 +85,7 @@ std::string hmac_of(std::string_view key, std::string_view text) {
   const std::string_view new_key = key.empty() ? "" : key;
   std::string mac = mac_with(own.context, is_kept ? std::string_view{} : new_key, text);
   own.key = mac.empty() || key.size() > kept_key_bytes_max ? "" : key;
+  own.hash = hash;
   return mac;
 }
 

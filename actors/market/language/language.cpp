@@ -20,9 +20,16 @@ namespace {
 
 constexpr std::size_t tag_bytes_max = 35;
 
+// Parsing a tag is slow, and a mail asks for the same one for each of its sentences.
 icu::Locale locale_of(const std::string& tag) {
-  UErrorCode status = U_ZERO_ERROR;
-  return icu::Locale::forLanguageTag(tag.empty() ? "en" : tag, status);
+  thread_local std::string last_tag;
+  thread_local icu::Locale last_locale{"en"};
+  if (tag != last_tag) {
+    UErrorCode status = U_ZERO_ERROR;
+    last_locale = icu::Locale::forLanguageTag(tag.empty() ? "en" : tag, status);
+    last_tag = tag;
+  }
+  return last_locale;
 }
 
 std::string utf8(const icu::UnicodeString& text) {
@@ -83,6 +90,8 @@ std::string Language::say(const char* message, std::initializer_list<Argument> a
   if (arguments.size() == 0) return pattern;
   std::vector<icu::UnicodeString> names;
   std::vector<icu::Formattable> values;
+  names.reserve(arguments.size());
+  values.reserve(arguments.size());
   for (const auto& [name, value] : arguments) {
     names.push_back(icu::UnicodeString::fromUTF8(name));
     if (const auto* text = std::get_if<std::string>(&value))

@@ -37,7 +37,7 @@ GuestDetails guest_details(const Context& context, const Request& request, const
   const std::string hash =
       hmac_of(key_for_signing(context.options.auth.key), show.hex() + mailbox_name(contact.email));
   return {contact,
-          {language_of(request).tag(), network_pool(context, request)},
+          {language_of(request).tag(), {}},
           {"guest-" + to_hex(hash.substr(0, mailbox_hash_bytes))}};
 }
 
@@ -67,7 +67,8 @@ RouteTask<> complete_checkout(Context& context, const Request& request, const Js
   checkout.standing = co_await standing_of(context, request, caller);
   const auto& guest = checkout.guest;
   if (guest) {
-    if (checkout.standing.is_proved()) checkout.guest->guest.network = checkout.standing.pool;
+    const UserId& pool = checkout.standing.pool;
+    checkout.guest->guest.network = pool.text.empty() ? network_pool(context, request) : pool;
   } else {
     checkout.queued_as = queued_visitor(context, request);
   }

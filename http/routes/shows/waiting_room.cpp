@@ -49,7 +49,9 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
 // POST (join), GET (poll) and DELETE (leave) /api/shows/:id/queue  ->  200 | 401 | 404 | 503
 Reply queue(RoomAction action, Context& context, const Request& request, const Session& session,
             const ShowId& id) {
-  const auto standing = co_await standing_of(context, request, session.user);
+  // An earlier payment counts only on joining.
+  const UserId payer = action == RoomAction::join ? session.user : UserId{};
+  const auto standing = co_await standing_of(context, request, payer);
   const auto visited = co_await visit_room(context.call_by(session.user), id, action,
                                            queue_token(request, id), standing);
   co_return place_response(context, id, visited);

@@ -31,7 +31,7 @@ bool has_room(const Show::State& show, TimeMs now) {
 struct WaitingRooms::Visited {
   std::shared_ptr<const Show::State> show;
   std::shared_ptr<const WaitingRoom::State> room = {};  // null: the show has none
-  std::uint64_t visitor = 0;
+  PlaceKey key = {};                                    // empty for `finish`, which has no token
 };
 
 auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action, std::string token,
@@ -49,13 +49,13 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   if (is_draft) co_return rejected_as(Rejection::not_found);
 
   const RoomId room{id.bytes()};
-  visited.visitor = visitor_id(options_.token_key, room, call.user());
-  WaitingRoom::Visit command{action, visited.visitor, {}, rules_of(options_.rules, *show.state)};
+  const std::uint64_t visitor = visitor_id(options_.token_key, room, call.user());
+  WaitingRoom::Visit command{action, visitor, {}, rules_of(options_.rules, *show.state)};
   if (standing.kind != CallerStanding::Kind::unjudged)
     command.pool = WaitingRoom::Pool{visitor_id(options_.token_key, room, standing.pool),
                                      standing.is_unproved()};
-  if (!token.empty())
-    command.claimed = read_place_token(options_.token_key, command.visitor, token, now);
+  if (action != WaitingRoom::Action::finish) visited.key = place_key(options_.token_key, visitor);
+  if (!token.empty()) command.claimed = read_place_token(visited.key, token, now);
   const auto reply = co_await ask_aggregate<WaitingRoom>(door_, room, command, call.ask_options());
   visited.room = reply.state;
   co_return visited;
@@ -66,8 +66,7 @@ Task<RoomVisit> WaitingRooms::visit(Invocation call, ShowId id, WaitingRoom::Act
   const auto visited = co_await enter(call, id, action, std::move(token), std::move(standing));
   RoomVisit result{visited.room, {}};
   if (result.room && result.room->place.stage != WaitingRoom::Stage::outside)
-    result.token =
-        place_token(options_.token_key, visited.visitor, result.room->place, call.market.now());
+    result.token = place_token(visited.key, result.room->place, call.market.now());
   co_return result;
 }
 
