@@ -205,6 +205,29 @@ TEST_CASE("the recovered refund of a lost exchange is unexplained until staff re
   CHECK(accepted_refunds(sale.paid()) == Money{400});
 }
 
+TEST_CASE_FIXTURE(Exchange,
+                  "a bounced refund of an order's rest is owed without what it exchanged") {
+  commit();
+  Order::RequestRefund rest = old.request();
+  rest.amount = Money{2'400};
+  old.run(rest);
+  old.refund_is(Refund::Status::succeeded);
+  REQUIRE(old.order.find_return(seat(1)));
+  old.refund_is(Refund::Status::failed);
+  CHECK(old.credit(owed) == 2'400);
+}
+
+TEST_CASE_FIXTURE(Exchange, "a ticket that recovered refunds have voided is refunded in full") {
+  commit();
+  RefundReport report{"re_1", RefundId::mint(0, 3, 9), Refund::Status::succeeded, {4'600}};
+  report.purpose = RefundPurpose{.attempt = 1};
+  old.run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
+  REQUIRE(old.order.find_return(seat(1)));
+  CHECK(old.credit(owed) == 0);
+  refund(4'000);
+  CHECK(old.credit(owed) == 200);
+}
+
 TEST_CASE("each exchanged ticket bears its share of an earlier refund, and its fee") {
   Sale sale{booked_sale::Payouts::none, {2'400, 2'400}};
   Order::RequestRefund goodwill = sale.request();

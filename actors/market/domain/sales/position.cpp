@@ -60,6 +60,11 @@ bool pays_debt(const Refund& refund) {
   return refund.attempt || refund.origin == Refund::Origin::manual;
 }
 
+// A refund that paid a debt which a restore has lost, such as the difference of an exchange.
+bool is_recovered_amount(const Refund& refund) {
+  return refund.origin == Refund::Origin::shop_operator && refund.attempt && refund.tickets.empty();
+}
+
 ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
   if (!payment.books || order.is_called_off) return {};
   return payment.books->resale.value_or(ResaleStanding{});
@@ -76,11 +81,12 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
   if (returned && returned->void_reason) return 0;
   if (is_paid_as_debt(payment, line.ticket)) return line.price.minor;
   if (!returned) return 0;
-  // The money that undid this sale may come back, after an appeal or from the buyer's bank.
-  const bool has_bounced =
-      std::any_of(payment.refunds.begin(), payment.refunds.end(),
-                  [](const Refund& each) { return each.has_bounced() && each.tickets.empty(); });
-  return is_passed_on(order, line.ticket) || has_bounced ? line.price.minor : 0;
+  // The money that undid this sale may come back, after an appeal or from the buyer's bank. After a
+  // restore, some of it may have been counted twice.
+  const bool may_fall_short = std::ranges::any_of(payment.refunds, [](const Refund& each) {
+    return (each.has_bounced() && each.tickets.empty()) || is_recovered_amount(each);
+  });
+  return is_passed_on(order, line.ticket) || may_fall_short ? line.price.minor : 0;
 }
 
 std::int64_t granted_of(const Order::State& order, const Payment& payment) {
@@ -109,15 +115,19 @@ std::int64_t repaid_forfeits(const Order::State& order, const Payment& payment) 
   return std::min(gone.unasked(), std::clamp<std::int64_t>(unpaid, 0, prices));
 }
 
+std::int64_t exchanged_of(const Order::State& order, const Payment& payment) {
+  return order.gift_card ? 0 : given_by(payment).minor;
+}
+
 // What Usher's own refunds have to add up to. An exchange stands in for a refund.
 std::int64_t promised_of(const Order::State& order, const Payment& payment) {
-  const std::int64_t exchanged = order.gift_card ? 0 : given_by(payment).minor;
-  return granted_of(order, payment) - repaid_forfeits(order, payment) - exchanged;
+  return granted_of(order, payment) - repaid_forfeits(order, payment) -
+         exchanged_of(order, payment);
 }
 
 // Of Usher's own refunds. A buyer never gets back more than the payment by them.
 std::int64_t debt_of(const Order::State& order, const Payment& payment, const Returns& gone) {
-  const std::int64_t most = order.total().minor - gone.unasked();
+  const std::int64_t most = order.total().minor - gone.unasked() - exchanged_of(order, payment);
   const std::int64_t due = std::min(promised_of(order, payment), most);
   return std::max<std::int64_t>(0, due - gone.sent - gone.manual);
 }
@@ -401,12 +411,8 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
 
 Money unexplained_refunds(const Order::State& order) {
   const Order::Payment* payment = order.captured_payment();
-  // A restore may have lost the exchange that caused such a refund, and with it the contribution.
-  const auto is_recovered_amount = [](const Refund& each) {
-    return each.origin == Refund::Origin::shop_operator && each.attempt && each.tickets.empty();
-  };
   if (!payment || (!order.basket && contributions_of(*payment).empty() &&
-                   std::ranges::none_of(payment->refunds, is_recovered_amount)))
+                   std::ranges::none_of(payment->refunds, position_rules::is_recovered_amount)))
     return {};
   const auto gone = position_rules::returns_of(order, *payment);
   return std::max(Money{gone.sent + gone.manual - position_rules::promised_of(order, *payment)},
