@@ -101,9 +101,10 @@ Story compare_festival(Shop& shop) {
     const Order::State& order = row.state;
     const Sale& sale = shop.books.sales.at(id);
     if (!sale.show || !sale.show->is_festival || order.resale || order.show->is_offer) continue;
-    const bool is_erased = shop.closed_accounts.contains(sale.buyer);
+    const bool has_none =
+        shop.closed_accounts.contains(sale.buyer) || shop.unanswered_orders.contains(id);
     shop.expect(order.answers.value_or(Answers{}).given ==
-                    std::vector<GivenAnswer>(is_erased ? 0 : 1, the_answer),
+                    std::vector<GivenAnswer>(has_none ? 0 : 1, the_answer),
                 "answers", "order " + id.hex() + " has other answers than its buyer left");
     for (const Line& line : sale.lines)
       if (line.kind == Line::Kind::extra && sale.is_paid && !line.has_ended && !sale.is_cancelled())

@@ -43,6 +43,7 @@ Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
       co_await attempt(shop.client.call(buyer.id, request::read_ticket, line.ticket));
   const auto& offer = ticket.value().state->resale;
   if (!offer || offer->sale.order != sale.id) {  // a refund has put it on sale again
+    shop.unanswered_orders.insert(placed->id);
     shop.client.start(check_out(shop, placed->id));
     co_return Done{};
   }

@@ -92,6 +92,7 @@ struct Shop {
   Season season;
   Team team;
   std::set<UserId> closed_accounts;
+  std::set<OrderId> unanswered_orders;  // their buyers wanted a resale, and got a free place
   std::map<TicketId, Listed> listings;
   std::vector<Sale*> first_sales;  // that are paid
   std::map<RefundId, RefundRequest> refused_refunds;
