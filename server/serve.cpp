@@ -99,6 +99,7 @@ void let_each_other_finish() {
 }
 
 void greet(const std::string& address) {
+  log::flush();  // so that the start's lines do not follow what the demo prints next
   // Nothing that a shop has to close for, or to wait for.
   if (!print_if_room("Usher serves " + address + "\n\nTry:  curl -s " + address + "/api/tickets\n"))
     log::warn("can't write to standard output", {{"address", address}});

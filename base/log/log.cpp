@@ -319,6 +319,10 @@ void start(std::string_view level, Format format) {
   invariant_listener.store(tell_broken_invariant);
 }
 
+void flush() {
+  if (is_started.load(std::memory_order_acquire)) the_log().logger->flush();
+}
+
 void stop(std::int64_t time_ms_max) {
   if (!is_started.exchange(false)) return;
   InvariantListener mine = tell_broken_invariant;

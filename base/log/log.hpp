@@ -56,6 +56,8 @@ enum class Format { text, json };
 // written at once. When standard error takes nothing, the newest lines are dropped and counted, not
 // requests.
 void start(std::string_view level, Format format);
+// Has the gathered lines written now, and does not wait for that.
+void flush();
 // Writes what is left, as far as standard error takes it within `time_ms_max`: whoever reads the
 // log and has stopped reading does not keep the node from ending. Lines after this are lost.
 void stop(std::int64_t time_ms_max = 1'000);
