@@ -88,6 +88,7 @@ std::vector<int> policies_of(pid_t process) {
   std::vector<int> policies;
   for (const auto& task : fs::directory_iterator("/proc/" + std::to_string(process) + "/task"))
     policies.push_back(::sched_getscheduler(std::stoi(task.path().filename())));
+  std::erase(policies, -1);  // a thread that has ended since it was listed
   return policies;
 }
 

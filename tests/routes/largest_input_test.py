@@ -14,6 +14,9 @@ BODY_BYTES_MAX = 256 * 1024
 ERROR_BYTES_MAX = 64 * 1024
 REQUEST_MIB_MAX = 192 if IS_LONG else 48
 NODE_MIB_MAX = 768 if IS_LONG else 384
+# The long run makes thousands of the largest shows. By default each stays in memory for a minute,
+# so the node's total would depend on how many the machine can make in that time.
+SETTINGS = {"actors.passivate_idle": "10s"} if IS_LONG else {}
 
 # Sorting these marks into their canonical order is quadratic in a simple implementation.
 MARKS = "a" + "\u0301" * 35_000 + "\u0316" * 35_000
@@ -74,7 +77,7 @@ class LargestInput(RouteCase):
         call.check(self.send_capped(operation, call, "the largest input"))
 
     def test_every_operation(self):
-        self.start_without_mail()
+        self.start_without_mail(SETTINGS)
         for operation in OPERATIONS:
             with self.subTest(operation.id):
                 self.try_operation(operation)
