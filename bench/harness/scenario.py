@@ -15,6 +15,7 @@ from .systems import ROOT, Context, Usher
 
 T = TypeVar("T")
 DEFAULT_SETTINGS = ROOT / "config" / "usher.toml"
+PRODUCTION = Path("config/production.toml")  # in a source tree
 ACCESS_LOG = "log.access=true"  # the default, which the harness turns off unless it is set
 
 
@@ -37,6 +38,16 @@ def positive(text: str) -> int:
 def builds(arguments: argparse.Namespace) -> dict[str, Path]:
     baseline = {"Baseline": arguments.baseline} if arguments.baseline else {}
     return {"This build": arguments.build, **baseline}
+
+
+def for_build(arguments: argparse.Namespace, build: Path) -> argparse.Namespace:
+    """A build in another tree gets that tree's production settings, unless --config is given."""
+    if not (build.is_file() or (build / "usher").is_file()):
+        raise BenchError(f"{build} is neither the program usher nor a folder that has it")
+    trees = [*build.resolve().parents, ROOT]
+    own = next(tree / PRODUCTION for tree in trees if (tree / PRODUCTION).exists())
+    return argparse.Namespace(**{**vars(arguments), "build": build,
+                                 "config": arguments.config or own})
 
 
 def default_node(context: Context, build: Path, *settings: str) -> Usher:
