@@ -8,6 +8,7 @@ import { Caller } from './payments/shop';
 import { withNode } from './support/house';
 
 const script_bytes_max = 170_000; // gzip, of everything that a buyer's page loads, with its messages
+const first_view_files_max = 12; // two rounds of the six files that a browser fetches at once
 const worker_bytes_max = 2_000; // of the worker that all tabs of a browser share
 
 // As it is sent: what is very small is not compressed.
@@ -116,6 +117,17 @@ test('a buyer’s page loads less than 170 KB of compressed script, also in Germ
   }
   const worker = readdirSync('dist/assets').find((name) => /^feedWorker-.*\.js$/.test(name));
   expect(weightOf(`dist/assets/${worker}`)).toBeLessThan(worker_bytes_max);
+});
+
+test('a page at which buyers arrive needs at most two rounds of files', async () => {
+  const seller = await house.person();
+  const show = await seller.send('POST', '/api/shows', { title: 'Matinee', venue: 'Hall', startsAt: '2047-06-14T15:00', timeZone: 'UTC', categories: [{ name: 'Floor', price: 5, capacity: 9 }] });
+  await seller.send('POST', `/api/shows/${show.id}/publish`);
+  for (const [path, script] of [['/', 'ListPage'], [`/shows/${show.id}`, 'ShowPage'], [`/productions/${show.id}`, 'ProductionPage']] as const) {
+    const files = [...new Set((await (await fetch(house.url + path)).text()).match(/\/assets\/[^"]+\.(js|css)/g))];
+    expect(files.join(' ')).toContain(script);
+    expect(files.length, `${path} ${files.join(' ')}`).toBeLessThanOrEqual(first_view_files_max);
+  }
 });
 
 /** Returns the order's link. */
