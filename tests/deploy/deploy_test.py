@@ -588,6 +588,8 @@ def run_live_shop(podman, folder):
         except AssertionError as error:
             raise AssertionError(f"{error}\n{compose('logs', '--tail=20')}") from error
         finally:
+            # Podman refuses to remove Caddy before the container that shares its network.
+            compose("rm", "--stop", "--force", "usher")
             compose("down", "--volumes", "-t", "20")
 
 
