@@ -9,14 +9,14 @@ sim() {
 
 # The small program goes first, so that neither a race nor a typing mistake builds the server.
 explore() {
-  local status=0 node_is_missing=3
+  local status=0 cannot_run=2 node_is_missing=3  # 1 means a finding
   [[ " $*" = *" --out"* ]] || set -- --out "$PWD/build/explore" "$@"
   need workbook
-  build workbook >&2
+  build workbook >&2 || exit "$cannot_run"
   (exec_there "$PWD/build/workbook/tests/explore/usher-workbook" "$@") || status=$?
   [ "$status" = "$node_is_missing" ] || exit "$status"
   need build
-  build release --target usher-explore >&2
+  build release --target usher-explore >&2 || exit "$cannot_run"
   exec_there "$PWD/build/release/tests/explore/usher-explore" "$@"
 }
 

@@ -8,6 +8,7 @@
 #include <fstream>
 #include <iostream>
 #include <sstream>
+#include <stdexcept>
 #include <thread>
 
 #include "tests/explore/node.hpp"
@@ -39,9 +40,22 @@ struct Options {
   bool is_traced = false;
 };
 
+[[noreturn]] void refuse_unknown(const std::string& kind, const std::string& name,
+                                 const std::string& listing = "./dev explore list") {
+  throw CLI::ValidationError(kind, "'" + name + "' is unknown; see: " + listing);
+}
+
+std::uint64_t number_of(const std::string& name, const std::string& text) {
+  try {
+    return std::stoull(text);
+  } catch (const std::logic_error&) {
+    throw CLI::ValidationError(name, "'" + text + "' is not a whole number of at most 64 bits");
+  }
+}
+
 const Race& race_of(const Options& options) {
   const Race* race = find_race(options.race, options.is_right);
-  if (race == nullptr) throw CLI::ValidationError("race", "see: ./dev explore list");
+  if (race == nullptr) refuse_unknown("race", options.race);
   return *race;
 }
 
@@ -49,11 +63,11 @@ std::unique_ptr<Subject> subject_of(const Options& options) {
   if (!options.race.empty()) return usher::explore::subject_of(race_of(options));
   if (options.is_slot) {
     auto subject = slot_subject(options.steps, options.mutation);
-    if (!subject) throw CLI::ValidationError("mutation", "see: ./dev explore list");
+    if (!subject) refuse_unknown("mutation", options.mutation);
     return subject;
   }
   auto subject = node_subject(options.steps, options.mutation, options.jobs);
-  if (!subject) throw CLI::ValidationError("mutation", "see: usher-sim --list-mutations");
+  if (!subject) refuse_unknown("mutation", options.mutation, "usher-sim --list-mutations");
   return subject;
 }
 
@@ -68,7 +82,7 @@ std::unique_ptr<Subject> subject_of(const Subject::Header& header, unsigned jobs
   options.is_right = value("version", "") == "right";
   options.is_slot = value("subject", "") == "slot";
   options.mutation = value("mutation", "none");
-  options.steps = std::stoull(value("steps", "0"));
+  options.steps = number_of("steps", value("steps", "0"));
   options.jobs = jobs;
   return subject_of(options);
 }
@@ -177,13 +191,13 @@ int replay(const Options& options) {
   std::ostringstream text;
   std::ifstream in{options.file, std::ios::binary};
   text << in.rdbuf();
-  if (!in) throw CLI::ValidationError("FILE", "cannot be read");
+  if (!in) throw CLI::ValidationError(options.file, "cannot be read");
   const auto file = parse_script(text.str());
-  if (!file) throw CLI::ValidationError("FILE", file.error());
+  if (!file) throw CLI::ValidationError(options.file, file.error());
   const auto& header = file->header;
-  if (!header.contains("seed")) throw CLI::ValidationError("FILE", "says no seed");
+  if (!header.contains("seed")) throw CLI::ValidationError(options.file, "says no seed");
   const auto subject = subject_of(header, options.jobs);
-  const Run run{.seed = std::stoull(header.at("seed")), .script = &file->script};
+  const Run run{.seed = number_of("seed", header.at("seed")), .script = &file->script};
 
   unsigned alike = 0;
   Seen seen;
@@ -267,8 +281,7 @@ int main(int argc, char** argv) {
   } catch (const NodeIsMissing&) {
     std::cerr << "the simulated node needs the server's code, which is in usher-explore\n";
     return exit_node_is_missing;
-  } catch (
-      const std::exception& error) {  // a number in a file that is none, a folder that can't be
+  } catch (const std::exception& error) {  // such as a folder that cannot be created
     std::cerr << error.what() << '\n';
     return exit_usage;
   }

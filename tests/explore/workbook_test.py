@@ -53,6 +53,21 @@ class WorkbookTest(unittest.TestCase):
             self.assertEqual(re.findall(r"(?m)^(?:need|build) .*", output),
                              ["need workbook", "build workbook"])
 
+    def test_an_error_names_the_input_that_caused_it(self) -> None:
+        self.assertIn("race: 'misspelt' is unknown", self.explore(USAGE, "--race", "misspelt"))
+        self.assertIn("a.schedule: cannot be read", self.explore(USAGE, "replay", "a.schedule"))
+        for lines, error in (("", "a.schedule: says no seed"),
+                             ("seed = abc\n", "seed: 'abc' is not a whole number"),
+                             (f"seed = {2**64}\n", f"seed: '{2**64}' is not a whole number"),
+                             ("seed = 1\nsteps = x\n", "steps: 'x' is not a whole number")):
+            (self.folder / "a.schedule").write_text(f"usher schedule 1\nrace = aba\n{lines}")
+            self.assertIn(error, self.explore(USAGE, "replay", "a.schedule"))
+
+    def test_a_failed_build_does_not_exit_like_a_finding(self) -> None:
+        for preset in ("workbook", "release"):
+            failing = DEV.replace('echo "build $*"', f'[ "$1" != {preset} ]')
+            self.call(USAGE, "bash", "-c", failing, ROOT, "--slot")
+
     def test_the_node_is_left_to_the_program_with_the_server(self) -> None:
         (self.folder / "node.schedule").write_text("usher schedule 1\nseed = 1\n")
         for arguments in ("--seeds 3", "--slot", "replay node.schedule"):
