@@ -123,10 +123,13 @@ int shorten_and_save(const Options& options, const Subject& subject, Seed seed, 
              std::chrono::milliseconds(static_cast<std::int64_t>(options.shrink_seconds * 1'000)));
   const Run again{.seed = seed, .script = &shrunk.script};
   const Seen shorter = subject.run(again);
-  std::cout << "shortened from " << steps_of(found.script) << " steps to "
-            << steps_of(shrunk.script) << ", and from " << turns_of_others(found.script)
-            << " turns out of order to " << turns_of_others(shrunk.script) << " (" << shrunk.runs
-            << " runs" << (shrunk.is_minimal ? ")\n" : "; the time was up)\n");
+  std::cout << "shortened: ";
+  if (steps_of(found.script) > 1)  // a race is always one step
+    std::cout << "steps from " << steps_of(found.script) << " to " << steps_of(shrunk.script)
+              << ", ";
+  std::cout << "turns out of order from " << turns_of_others(found.script) << " to "
+            << turns_of_others(shrunk.script) << " (runs: " << shrunk.runs
+            << (shrunk.is_minimal ? ")\n" : "; the time was up)\n");
 
   ScriptFile file{subject.header(), shrunk.script};
   file.header["seed"] = std::to_string(seed);

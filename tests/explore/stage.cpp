@@ -44,7 +44,8 @@ class RaceSubject final : public Subject {
     race_.set(stage);
     stage.play(guide);
     if (run.print)
-      for (const Moment& moment : stage.story()) run.print(moment.lane + " " + moment.text);
+      for (const Moment& moment : stage.story())
+        run.print((moment.is_finding ? "finding:" : moment.lane) + " " + moment.text);
     if (run.on_story) run.on_story(stage.story());
     return {stage.finding(), hash_of(stage.story()), stage.story().size(),
             read_tape(recorder.words)};

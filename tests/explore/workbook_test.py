@@ -105,6 +105,12 @@ class WorkbookTest(unittest.TestCase):
         replayed = self.explore(FOUND, "replay", self.saved_schedule(found))
         self.assertIn("both tickets are valid\n1 of 1 runs were as the file says", replayed)
 
+    def test_a_race_reports_its_turns_and_labels_its_finding(self) -> None:
+        found = self.explore(FOUND, "--race", "exchange", "--exhaustive")
+        self.assertRegex(found, r"\nshortened: turns out of order from \d+ to \d+ ")
+        trace = self.explore(FOUND, "replay", self.saved_schedule(found), "--trace")
+        self.assertIn("\nfinding: both tickets are valid\n", trace)
+
     def test_an_exhaustive_search_needs_a_race_and_takes_no_policy(self) -> None:
         self.explore(USAGE, "--exhaustive")
         self.explore(USAGE, "--race", "exchange", "--exhaustive", "--schedule", "fifo")
