@@ -253,6 +253,26 @@ TEST_CASE("whoever is answered that an order has ended may reserve at once, at a
   CHECK(shops.reserve(2, ticket).has_value());
 }
 
+TEST_CASE("a limited buyer does not wait for a ticket whose shard is down") {
+  Shops shops{1};
+  const ShardMap map{shards};
+  const ShardNumber home = map.shard_of(slot_of_text(bob.text));
+  TicketId ticket = shops.offer(0);
+  for (std::size_t node = 1; map.shard_of(ticket.slot()) == home; ++node)
+    ticket = shops.offer(node);
+  const ShardNumber down = map.shard_of(ticket.slot());
+  shops.lead(down, 0);
+  for (const auto& each : shops.nodes) each->node->runtime().lacks_leader[down] = true;
+  for (std::size_t node = 0; node < shops.nodes.size(); ++node) {
+    CAPTURE(node);
+    const auto refused = shops.reserve(node, ticket);  // no time passes
+    REQUIRE_FALSE(refused.has_value());
+    CHECK(is(refused.error(), Failure::unavailable));
+  }
+  shops.lead(down, static_cast<NodeNumber>(down % 3 + 1));
+  CHECK(shops.reserve(0, ticket).has_value());
+}
+
 // Else his next reservation, through any other node, would be refused for an order that is off.
 TEST_CASE("whoever cancels is told so when the node that counts his orders has heard of it") {
   Shops shops{1};

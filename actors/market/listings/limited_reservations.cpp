@@ -36,6 +36,8 @@ void LimitedReservations::reserve(TicketId id, Ticket::Reserve reservation, AskO
                                   Callback<Seen<Ticket>> done) {
   if (!door_.runtime().forwarding)
     return count_and_reserve(id, std::move(reservation), options, std::move(done));
+  // Refuse here: forwarding would retry the same answer from the buyer's shard for seconds.
+  if (door_.runtime().is_slot_down(id.slot())) return done(failed_with(Failure::unavailable));
   const Slot slot = slot_of_buyer(reservation.buyer);
   // Nobody can count for this buyer now. The next leader of that shard reads the orders again.
   if (door_.runtime().is_slot_down(slot))
