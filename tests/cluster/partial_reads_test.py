@@ -13,7 +13,8 @@ from urllib.parse import quote
 from grown_test import kill, start
 from loopback import BINARY, TOKEN, eventually
 from node_process import NodeProcess
-from placement_test import WAIT, PlacementCase, holdings, load, settle
+from outage_test import shard_of
+from placement_test import SHARDS, WAIT, PlacementCase, holdings, load, settle
 from show_orders_test import in_seconds
 
 OPERATOR = {"Authorization": f"Bearer {TOKEN}"}
@@ -355,6 +356,8 @@ class Shop(PlacementCase):
 
     def unreachable_shard(self):
         empty = self.all[5]
+        # A ticket on a shard that keeps its quorum would still be sold.
+        ticket = eventually(lambda: shard_of(offered := empty.offer()) == SHARDS - 1 and offered)
         before = pages([empty], "/api/tickets?limit=100")[0]
         stream = Stream(empty)
         voters = empty.status()["placement"][-1]["voters"]
@@ -370,7 +373,7 @@ class Shop(PlacementCase):
             "/api/tickets/mine", "/api/orders", "/api/seller/sales", "/api/seller/totals",
             "/api/events", "/api/admin/tokens", "/api/admin/payments/unsettled", SUBSCRIPTIONS)]
         requests += [("POST", f"{SUBSCRIPTIONS}/dead/next", {"limit": 1}),
-                     ("POST", "/api/orders", {"ticketId": self.operas[21]})]
+                     ("POST", "/api/orders", {"ticketId": ticket})]
         with ThreadPoolExecutor(64) as pool:
             answers = {(node.number, *request[:2]): pool.submit(
                 node.ask, *request, user="newcomer", headers={**OPERATOR, **POLL})
