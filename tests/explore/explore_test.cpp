@@ -219,6 +219,11 @@ TEST_CASE("a script comes back from its file as it was") {
   CHECK(parse_script(to_text(file)).value() == file);
 }
 
+TEST_CASE("a file reads the same with a byte order mark, CRLF and trailing spaces") {
+  CHECK(parse_script("\xEF\xBB\xBFusher schedule 1\r\nseed = 7 \r\n\t\r\n5: 1\r\n").value() ==
+        parse_script("usher schedule 1\nseed = 7\n5: 1\n").value());
+}
+
 TEST_CASE("a file that is none is refused by its line") {
   const std::string opening = "usher schedule 1\n";
   const auto error = [](const std::string& text) { return parse_script(text).error(); };

@@ -4,11 +4,11 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <sstream>
-#include <stdexcept>
 #include <thread>
 
 #include "tests/explore/node.hpp"
@@ -17,6 +17,7 @@
 #include "tests/explore/slot/mutations.hpp"
 #include "tests/explore/stage.hpp"
 #include "tests/explore/subject.hpp"
+#include "tests/explore/whole_number.hpp"
 
 namespace {
 
@@ -46,11 +47,8 @@ struct Options {
 }
 
 std::uint64_t number_of(const std::string& name, const std::string& text) {
-  try {
-    return std::stoull(text);
-  } catch (const std::logic_error&) {
-    throw CLI::ValidationError(name, "'" + text + "' is not a whole number of at most 64 bits");
-  }
+  if (const auto number = whole_number(text)) return *number;
+  throw CLI::ValidationError(name, "'" + text + "' is not a whole number of at most 64 bits");
 }
 
 const Race& race_of(const Options& options) {

@@ -1,7 +1,8 @@
 #include "tests/explore/schedule.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "tests/explore/whole_number.hpp"
 
 namespace usher::explore {
 namespace {
@@ -22,13 +23,11 @@ std::optional<Schedule> parse_schedule(std::string_view text) {
   if (text == "fifo") return Schedule{Kind::fifo, 0};
   const auto colon = text.find(':');
   if (colon == std::string_view::npos) return std::nullopt;
-  const auto name = text.substr(0, colon), number = text.substr(colon + 1);
-  std::size_t depth = 0;
-  const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), depth);
-  if (error != std::errc{} || end != number.data() + number.size() || depth > depth_max)
-    return std::nullopt;
-  if (name == "delay") return Schedule{Kind::delay, depth};
-  if (name == "pct" && depth > 0) return Schedule{Kind::pct, depth};
+  const auto name = text.substr(0, colon);
+  const auto depth = whole_number(text.substr(colon + 1), depth_max);
+  if (!depth) return std::nullopt;
+  if (name == "delay") return Schedule{Kind::delay, *depth};
+  if (name == "pct" && *depth > 0) return Schedule{Kind::pct, *depth};
   return std::nullopt;
 }
 

@@ -1,21 +1,28 @@
 #include "tests/explore/script_file.hpp"
 
-#include <charconv>
 #include <sstream>
 #include <string_view>
+
+#include "tests/explore/whole_number.hpp"
 
 namespace usher::explore {
 namespace {
 
 constexpr std::string_view opening = "usher schedule 1";
 constexpr std::string_view end_name = "end";
+constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 constexpr std::size_t bytes_max = 16 << 20;
 
+// Drops the spaces and carriage returns that an editor may leave at the end of a line.
+bool read_line(std::istream& lines, std::string& line) {
+  if (!std::getline(lines, line)) return false;
+  line.erase(line.find_last_not_of(" \t\r") + 1);
+  return true;
+}
+
 std::optional<std::uint32_t> number_in(std::string_view text) {
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_whole = error == std::errc{} && end == text.data() + text.size();
-  return is_whole && number <= the_end ? std::optional{number} : std::nullopt;
+  const auto number = whole_number(text, the_end);
+  return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
 }
 
 // "17: 0 2", or "end:".
@@ -53,12 +60,13 @@ std::string to_text(const ScriptFile& file) {
 
 tl::expected<ScriptFile, std::string> parse_script(const std::string& text) {
   if (text.size() > bytes_max) return tl::unexpected(std::string{"it is longer than 16 MiB"});
-  std::istringstream lines{text};
+  std::istringstream lines{
+      text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0)};
   ScriptFile file;
   std::string line;
-  if (!std::getline(lines, line) || line != opening)
+  if (!read_line(lines, line) || line != opening)
     return tl::unexpected("line 1 is not \"" + std::string{opening} + "\"");
-  for (std::size_t number = 2; std::getline(lines, line); ++number) {
+  for (std::size_t number = 2; read_line(lines, line); ++number) {
     const auto fail = [&](const std::string& why) {
       return tl::unexpected("line " + std::to_string(number) + " " + why);
     };

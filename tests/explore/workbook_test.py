@@ -58,6 +58,8 @@ class WorkbookTest(unittest.TestCase):
         self.assertIn("a.schedule: cannot be read", self.explore(USAGE, "replay", "a.schedule"))
         for lines, error in (("", "a.schedule: says no seed"),
                              ("seed = abc\n", "seed: 'abc' is not a whole number"),
+                             ("seed = 12x\n", "seed: '12x' is not a whole number"),
+                             ("seed = -1\n", "seed: '-1' is not a whole number"),
                              (f"seed = {2**64}\n", f"seed: '{2**64}' is not a whole number"),
                              ("seed = 1\nsteps = x\n", "steps: 'x' is not a whole number")):
             (self.folder / "a.schedule").write_text(f"usher schedule 1\nrace = aba\n{lines}")
