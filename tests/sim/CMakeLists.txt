@@ -54,7 +54,7 @@ if(TARGET usher_raft)
   target_sources(sim_tests PRIVATE cluster_sim_test.cpp payments/scenarios_test.cpp
                  payments/shop_cluster.cpp placement/moves_test.cpp queries/planning_test.cpp
                  queries/remote_lists_test.cpp calls/leader_calls_test.cpp
-                 calls/home_limits_test.cpp ${seeded_calls})
+                 calls/home_limits_test.cpp calls/production_edits_test.cpp ${seeded_calls})
   usher_add_test(calls_sim sim_tests TIMEOUT 1800 BUSY FILES calls/*)
   usher_add_test(cluster_sim sim_tests TIMEOUT 1800 BUSY COST 80 FILES cluster_sim)
   usher_add_test(payment_sim sim_tests TIMEOUT 1800 BUSY COST 60 FILES payments/* queries/*)

@@ -147,7 +147,7 @@ RouteTask<> refuse_common_organizer(Context& context, Found found, std::string o
 }
 
 // PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
-// The body is merged into the version that was read, so only that version may be replaced.
+// The body is merged into the model that was read, so only that model may be replaced.
 Reply put_production(Context& context, const Request& request, const JsonValue& body) {
   for (int tries = 0; tries < edit_attempts_max; ++tries) {
     auto found = co_await own_production(context, request, Action::manage_show);
@@ -156,9 +156,9 @@ Reply put_production(Context& context, const Request& request, const JsonValue& 
     co_await refuse_common_organizer(context, found, form.details.organizer);
     co_await refuse_tax_without_invoices(context, found.show().seller, form.details);
     co_await charge_change(context, request, found.model(), /*is_show=*/false, request.body.size());
-    const Production::Command edit = Production::Change{form.edit_by(found.show().seller)};
-    const auto edited = co_await attempt(
-        change_production(context.call_by({}), found.id, edit, found.production.version));
+    const Show::Edit edit = form.edit_by(found.show().seller);
+    const auto edited =
+        co_await attempt(edit_production(context.call_by({}), found.id, found.production, edit));
     if (!edited && is(edited.error(), Rejection::stale_version)) continue;
     if (!edited) co_return problem(edited.error());
     found.production = *edited;

@@ -61,6 +61,8 @@ Production::Decision handle(const State& state, const Production::Create& create
 }
 
 Production::Decision handle(const State& state, const Production::Change& change, TimeMs now) {
+  if (change.if_revision && *change.if_revision != state.revision)
+    return reject(Rejection::stale_version);
   return change_model(&state.show, change.command, now);
 }
 

@@ -22,7 +22,11 @@ namespace usher {
 Task<Seen<Production>> change_production(Invocation call, ProductionId id,
                                          Production::Command command,
                                          std::optional<Version> if_version = {});
-// The same as a ShowChange. `id` has the production's bytes.
+// The same for an edit that was merged into `read`. It is rejected as stale_version if the model
+// has changed since then.
+Task<Seen<Production>> edit_production(Invocation call, ProductionId id,
+                                       const Seen<Production>& read, Show::Edit edit);
+// change_production() as a ShowChange. `id` has the production's bytes.
 Task<Seen<Show>> change_model(Invocation call, ShowId id, Show::Command command);
 [[nodiscard]] Seen<Show> model_in(const Seen<Production>& production);
 
