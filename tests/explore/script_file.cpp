@@ -3,6 +3,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "base/byte_order_mark.hpp"
 #include "tests/explore/whole_number.hpp"
 
 namespace usher::explore {
@@ -10,7 +11,6 @@ namespace {
 
 constexpr std::string_view opening = "usher schedule 1";
 constexpr std::string_view end_name = "end";
-constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 constexpr std::size_t bytes_max = 16 << 20;
 
 // Drops the spaces and carriage returns that an editor may leave at the end of a line.
@@ -60,8 +60,7 @@ std::string to_text(const ScriptFile& file) {
 
 tl::expected<ScriptFile, std::string> parse_script(const std::string& text) {
   if (text.size() > bytes_max) return tl::unexpected(std::string{"it is longer than 16 MiB"});
-  std::istringstream lines{
-      text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0)};
+  std::istringstream lines{std::string{without_bom(text)}};
   ScriptFile file;
   std::string line;
   if (!read_line(lines, line) || line != opening)
