@@ -30,9 +30,9 @@ struct Named {
 };
 
 // The only macro: a field and its key can't drift apart.
-#define SETTING(section, field)                                                      \
-  Named {                                                                            \
-#section, key_name(#field), +[](Config & c) -> auto& { return c.section.field; } \
+#define SETTING(section, field)                                                     \
+  Named {                                                                           \
+    #section, key_name(#field), +[](Config& c) -> auto& { return c.section.field; } \
   }
 
 Setting row(Named n, Unit unit, std::int64_t min, std::int64_t max, std::string_view why) {

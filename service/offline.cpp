@@ -12,7 +12,7 @@ namespace usher {
 bool keep_writers_out(const std::filesystem::path& data) {
   const int file = ::open((data / "lock").c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) return true;
-  struct flock shared {};
+  struct flock shared{};
   shared.l_type = F_RDLCK;
   return ::fcntl(file, F_SETLK, &shared) == 0 || (errno != EAGAIN && errno != EACCES);
 }

@@ -42,7 +42,7 @@ struct OthersOf {
   using List = AggregateList<>;
 };
 template <class App>
-requires requires { typename App::Residents; }
+  requires requires { typename App::Residents; }
 struct OthersOf<App> {
   using List = typename App::Residents;
 };

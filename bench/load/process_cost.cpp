@@ -51,7 +51,7 @@ std::uint64_t read_write_bytes(pid_t pid) {
 
 // /sys/dev/block/<major>:<minor>/stat; a folder on an overlay or a network has no such disk.
 std::uint64_t read_disk_write_bytes(const std::string& folder) {
-  struct stat status {};
+  struct stat status{};
   if (folder.empty() || ::stat(folder.c_str(), &status) != 0) return 0;
   std::ifstream in("/sys/dev/block/" + std::to_string(major(status.st_dev)) + ":" +
                    std::to_string(minor(status.st_dev)) + "/stat");

@@ -602,9 +602,7 @@ const std::vector<ScenarioKind>& scenario_kinds() {
        100'000, true,
        [](World& w, const Options&) { return std::make_unique<ReserveSurelyScenario>(w); }},
       {"purchase", "create a ticket, order it, pay for it", 0, false,
-       [](World& w, const Options&) {
-         return simple<Purchase>({"create", "order", "pay"}, w);
-       }},
+       [](World& w, const Options&) { return simple<Purchase>({"create", "order", "pay"}, w); }},
       {"shop_visit", "create a ticket, list or search, read four tickets, order, pay", 10'000,
        false, [](World& w, const Options&) { return shop_visits(w); }},
       {"mixed_90_10", "90 % read_one, 10 % edit_uniform", 1'000, false,

@@ -33,7 +33,7 @@ bool save_file(const std::filesystem::path& file, const std::string& text, bool 
   if (text_of_file(file, "") == text) return false;
   const std::filesystem::path target =
       std::filesystem::weakly_canonical(std::filesystem::absolute(file));
-  struct stat before {};
+  struct stat before{};
   const bool exists = ::stat(target.c_str(), &before) == 0;
   if (const auto replaced = replace_file(target, text); !replaced)
     throw std::runtime_error(replaced.error() + "; try sudo");

@@ -162,8 +162,7 @@ class HandlerCall final : public StepWithResult<Response, Response> {
       set_current_trace(no_trace);  // the handler has left the chain's trace set
       route.resume(chain, parent);
     };
-    asio::co_spawn(
-        route.home(), [this] { return handler_(request_); }, std::move(resume));
+    asio::co_spawn(route.home(), [this] { return handler_(request_); }, std::move(resume));
     return nullptr;
   }
 

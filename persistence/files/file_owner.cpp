@@ -32,7 +32,7 @@ void give(int at, uid_t user, gid_t group) {
     if (name == "." || name == "..") continue;
     const int file = ::openat(at, entry->d_name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (file < 0) continue;
-    struct stat found {};
+    struct stat found{};
     const bool is_roots = ::fstat(file, &found) == 0 && found.st_uid == 0;
     // A file with a second name may be anybody's.
     if (is_roots && (S_ISDIR(found.st_mode) || found.st_nlink == 1))
@@ -50,7 +50,7 @@ void leave_to_owner(const fs::path& folder) {
   if (::geteuid() != 0) return;
   const int opened = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (opened < 0) return;
-  struct stat owner {};
+  struct stat owner{};
   if (::fstat(opened, &owner) == 0 && owner.st_uid != 0)
     give(opened, owner.st_uid, owner.st_gid);
   else
@@ -63,7 +63,7 @@ std::string closed_file_in(const fs::path& folder) {
   for (; !failed && entry != fs::recursive_directory_iterator{}; entry.increment(failed)) {
     const fs::path& path = entry->path();
     if (::access(path.c_str(), R_OK | W_OK) == 0 || errno != EACCES) continue;
-    struct stat found {};
+    struct stat found{};
     const bool is_known = ::lstat(path.c_str(), &found) == 0;
     return path.string() + " is not accessible to this user" +
            (is_known ? ": it belongs to user " + std::to_string(found.st_uid) : "");

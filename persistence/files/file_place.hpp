@@ -19,7 +19,7 @@ class FilePlace {
   }
   // The same file, not one that has its name now.
   [[nodiscard]] bool is_in_place() const {
-    struct stat now {};
+    struct stat now{};
     return is_known_ && ::stat(path_.c_str(), &now) == 0 && now.st_ino == known_.st_ino &&
            now.st_dev == known_.st_dev;
   }
@@ -27,7 +27,7 @@ class FilePlace {
 
  private:
   std::string path_;
-  struct stat known_ {};
+  struct stat known_{};
   bool is_known_ = false;
 };
 

@@ -75,7 +75,7 @@ NodeShare share_of(NodeNumber node, const Standing& standing, const ClusterFacts
   return share;
 }
 
-std::size_t count_shards(const std::vector<ShardHealth>& shards, bool ShardHealth::*flag) {
+std::size_t count_shards(const std::vector<ShardHealth>& shards, bool ShardHealth::* flag) {
   return static_cast<std::size_t>(std::count_if(
       shards.begin(), shards.end(), [flag](const ShardHealth& shard) { return shard.*flag; }));
 }

@@ -48,7 +48,7 @@ bool has_terminal() {
 
 // Who closes the window of a node means to end it. `nohup` says that he does not.
 bool ends_with_terminal() {
-  struct sigaction hang_up {};
+  struct sigaction hang_up{};
   sigaction(SIGHUP, nullptr, &hang_up);
   return hang_up.sa_handler != SIG_IGN && has_terminal();
 }

@@ -136,8 +136,7 @@ TEST_CASE("under another epoch the buyer is read again, and what is under way st
   spec.claim(bob, 2);
   spec.live.conclude(bob, order(1), Outcome::reserved);
   const auto claim = [&](std::uint64_t number, std::uint64_t epoch) {
-    spec.live.claim(
-        bob, order(number), [&](Claim one) { spec.answers.push_back(one); }, epoch);
+    spec.live.claim(bob, order(number), [&](Claim one) { spec.answers.push_back(one); }, epoch);
   };
   claim(3, 1);
   CHECK(spec.answers.size() == 2);
@@ -285,8 +284,7 @@ TEST_CASE("who is read must have all that was reserved for those who were forgot
   DurationMs now = 60'000;
   LiveReservations live{1, /*buyers_max=*/1, readings.load(), [&] { return now; }};
   const auto reserve = [&](const UserId& buyer, std::uint64_t epoch) {
-    live.claim(
-        buyer, order(1), [](Claim) {}, epoch);
+    live.claim(buyer, order(1), [](Claim) {}, epoch);
     readings.finish();
     live.conclude(buyer, order(1), Outcome::reserved);
   };

@@ -13,13 +13,9 @@ namespace {
 using namespace usher;
 
 template <class T>
-concept Writable = requires(ByteWriter& out, const T& value) {
-  put(out, value);
-};
+concept Writable = requires(ByteWriter& out, const T& value) { put(out, value); };
 template <class T>
-concept Readable = requires(ByteReader& in, T& value) {
-  get(in, value);
-};
+concept Readable = requires(ByteReader& in, T& value) { get(in, value); };
 
 struct Forgetful {
   std::string text;

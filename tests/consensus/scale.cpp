@@ -52,7 +52,7 @@ class Run {
 
   template <class Of>
   Range range(Of of);
-  [[nodiscard]] u64 sum(u64 Sent::*what) const;
+  [[nodiscard]] u64 sum(u64 Sent::* what) const;
   [[nodiscard]] u64 changes() const;
   void begin_to_count();
 
@@ -115,7 +115,7 @@ Range Run::range(Of of) {
   return {*least, (all + values.size() / 2) / values.size(), *most};
 }
 
-u64 Run::sum(u64 Sent::*what) const {
+u64 Run::sum(u64 Sent::* what) const {
   u64 all = 0;
   for (const auto& [nr, sent] : fleet_.sent) all += sent.*what;
   return all;

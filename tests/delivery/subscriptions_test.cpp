@@ -336,9 +336,8 @@ TEST_CASE("a replay begins again, a deleted subscription has nothing") {
 TEST_CASE("a member that waits while all begins again has nothing, and may ask again") {
   TestNode node;
   subscribe(node, wanting({"order:created"}));
-  auto waiting = std::async(std::launch::async, [&] {
-    return ask(node, Delivery::Next{1, 20'000, 64});
-  });
+  auto waiting =
+      std::async(std::launch::async, [&] { return ask(node, Delivery::Next{1, 20'000, 64}); });
   CHECK(node.eventually([&] { return !ask(node, Delivery::Next{1, 0, /*members_max=*/1}); }));
   REQUIRE(tell(node, Subscription::Replay{{"start", {}}}));
   const auto answer = waiting.get();
@@ -350,9 +349,8 @@ TEST_CASE("a member that waits while all begins again has nothing, and may ask a
 TEST_CASE("a member that has waited for some seconds makes room for a new one") {
   TestNode node;
   subscribe(node, wanting({"order:created"}));
-  auto waiting = std::async(std::launch::async, [&] {
-    return ask(node, Delivery::Next{1, 600'000, 64});
-  });
+  auto waiting =
+      std::async(std::launch::async, [&] { return ask(node, Delivery::Next{1, 600'000, 64}); });
   const auto is_heard = [&] { return ask(node, Delivery::Next{1, 0, 1}).has_value(); };
   CHECK(node.eventually([&] { return !is_heard(); }));
   CHECK(node.eventually(is_heard));

@@ -198,7 +198,8 @@ TEST_CASE("what framing or parsing refuses is answered in the contract's shape a
     int status;
   };
   for (const auto& tried : {
-           Case{"GET /hello HTTP/1.1\r\n\r\n", 400}, Case{"GET /hello HTTP/1.1\nHost: h\n\n", 400},
+           Case{"GET /hello HTTP/1.1\r\n\r\n", 400},
+           Case{"GET /hello HTTP/1.1\nHost: h\n\n", 400},
            Case{"GET /hello HTTP/3.0\r\nHost: h\r\n\r\n", 505},
            Case{"POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: gzip\r\n\r\n", 501},
            Case{"POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\nContent-Length: 1\r\n\r\n",

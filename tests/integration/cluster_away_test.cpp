@@ -89,9 +89,8 @@ TEST_CASE("a node that was away while its cluster changed has everything when it
           std::make_unique<Crowd>(shop.port(node), static_cast<unsigned>(node), known));
     REQUIRE(add_node(shop, further_node, short_holds));
     CHECK(eventually([&] { return shown(shop[1], further_node).value("state", "") == "member"; }));
-    CHECK(eventually([&] {
-      return ask_cluster(shop[1], {"remove", std::to_string(leaver)}).status == 0;
-    }));
+    CHECK(eventually(
+        [&] { return ask_cluster(shop[1], {"remove", std::to_string(leaver)}).status == 0; }));
     CHECK(eventually([&] { return shown(shop[1], leaver).at("votesIn") == 0; }));
     (void)known.wait_for_tickets(500);
   }

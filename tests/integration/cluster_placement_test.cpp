@@ -148,9 +148,8 @@ TEST_CASE("a zone is lost with half of the nodes, and the shop goes on") {
   // Any silence of the node that was asked was taken for "done".
   CHECK(has(ask_cluster(shop[2], {"remove", "2", "--wait", "1m"}).err, "pass another node"));
   // It is refused until the new leaders have shown who votes, which they do once a second.
-  REQUIRE(eventually([&] {
-    return ask_cluster(shop[2], {"remove", "1", "--wait", "2m"}).status == 0;
-  }));
+  REQUIRE(eventually(
+      [&] { return ask_cluster(shop[2], {"remove", "1", "--wait", "2m"}).status == 0; }));
   CHECK(eventually([&] { return shown(shop[2], further_node).at("state") == "member"; }));
   shop.kill(2);
   CHECK(shows_all(shop, further_node, known));
@@ -249,9 +248,8 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
     for (const int node : {1, 3}) {
       std::filesystem::remove_all(shop.data(node));
       shop.start(node);
-      REQUIRE(eventually([&] {
-        return ask_cluster(shop[2], {"replace", std::to_string(node)}).status == 0;
-      }));
+      REQUIRE(eventually(
+          [&] { return ask_cluster(shop[2], {"replace", std::to_string(node)}).status == 0; }));
       CHECK(eventually([&] { return shown(shop[2], node).at("state") == "member"; }));
     }
   }

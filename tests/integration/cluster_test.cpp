@@ -252,9 +252,8 @@ TEST_CASE("a cluster gets other shards by one rebuild that is restored on every 
   const auto order =
       Client{former.port(2), "buyer"}.reserve(Client{former.port(3), "seller"}.offer());
   // A list is read from the node's own disk.
-  REQUIRE(eventually([&] {
-    return Client{former.port(1), "buyer"}.get("/api/orders").json().size() == 1;
-  }));
+  REQUIRE(eventually(
+      [&] { return Client{former.port(1), "buyer"}.get("/api/orders").json().size() == 1; }));
   const auto read = next_of(Client{former.port(1)}.get("/api/events", {as_json}));
   for (const int node : all_nodes) former.kill(node);
 

@@ -224,7 +224,7 @@ TEST_CASE("only one command at a time changes a folder of backups") {
   sell(data, 2);
   REQUIRE(run_usher({"backup", data, "--to", backups}).status == 0);
   const int file = ::open((backups / "lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-  struct flock whole {};
+  struct flock whole{};
   whole.l_type = F_WRLCK;
   REQUIRE(::fcntl(file, F_SETLK, &whole) == 0);
   for (const auto& command :

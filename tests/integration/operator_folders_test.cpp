@@ -28,7 +28,7 @@ void give_to_service(const fs::path& folder) {
 // The first that the service could not open; empty: all are its own.
 std::string foreign_in(const fs::path& folder) {
   for (const auto& entry : fs::recursive_directory_iterator{folder}) {
-    struct stat found {};
+    struct stat found{};
     REQUIRE(::lstat(entry.path().c_str(), &found) == 0);
     if (found.st_uid != service) return entry.path().string();
   }

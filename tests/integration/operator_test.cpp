@@ -190,7 +190,9 @@ TEST_CASE("a flipped byte in what is on the disk is found, and never served in s
     CHECK((verified.out + verified.err).size() > 20);
     try {
       // If it starts, everything that was acknowledged is there, or said to be unreadable.
-      { const ServerProcess server{data}; }
+      {
+        const ServerProcess server{data};
+      }
       check_served(data, used, ending == ".sst" ? Unreadable::is_allowed : Unreadable::is_lost);
     } catch (const std::runtime_error& refused) {
       const std::string why = refused.what();

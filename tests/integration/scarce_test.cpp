@@ -181,7 +181,9 @@ TEST_CASE("a start costs a few syncs, not one for each shard, and is ready when 
   const TempDir folder;
   const auto data = folder / "data";
   const Faults disk{folder / "faults"};
-  { ServerProcess first{data}; }
+  {
+    ServerProcess first{data};
+  }
   disk.set({{"sync_counted", "db/*.log"}});
   ServerProcess server{data, {}, disk.environment()};
   const int before_the_first_write = disk.fired("sync_counted");

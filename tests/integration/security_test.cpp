@@ -139,7 +139,7 @@ TEST_CASE("the development key is its owner's alone, stays the same, and is not 
   for (int start = 0; start < 2; ++start) {
     ServerProcess server{data, {}, without_key};
     const auto file = data / "jwt_key";
-    struct stat seen {};
+    struct stat seen{};
     REQUIRE(::stat(file.c_str(), &seen) == 0);
     CHECK((seen.st_mode & 0777) == 0600);
     std::string key;

@@ -73,7 +73,9 @@ TEST_CASE("given somebody who waits for them, then neither flushes nor compactio
   pace->let_flushes_lag(1'000);
   {
     const TablePace::Awaited by_one{*pace};
-    { const TablePace::Awaited by_another{*pace}; }
+    {
+      const TablePace::Awaited by_another{*pace};
+    }
     CHECK(write_table(pace, 0).pauses == 0);
     CHECK(write_table(pace, 1).pauses == 0);
   }

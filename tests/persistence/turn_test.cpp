@@ -68,7 +68,9 @@ FOR_EVERY_STORE("what was logged and not applied when the power went is there af
 FOR_EVERY_STORE("a turn that was prepared and never logged has changed nothing") {
   JournalOn<Place> journal;
   const Append append = with_row(1, "a", 0, records({"x"}));
-  { const auto turn = journal->prepare({&append, 1}); }
+  {
+    const auto turn = journal->prepare({&append, 1});
+  }
   CHECK(journal.write(append)->first_seq == 1);
   CHECK(journal->log_end(1) == LogPlace{1, 1, 0});
 }

@@ -51,10 +51,8 @@ struct OneNode {
                      .gauges = gauges,
                      .on_committed = {},
                      .cluster = {self, nodes, links.of(self)},
-                     .on_question =
-                         [self](const std::string& question, TimeMs, Callback<Told> done) {
-                           done(Told{self, question});
-                         },
+                     .on_question = [self](const std::string& question, TimeMs,
+                                           Callback<Told> done) { done(Told{self, question}); },
                      .on_news = [this](const std::string& told) { news.push_back(told); }},
         hosting_of<Counters>());
     door = std::make_unique<Door>(node->runtime(), self);

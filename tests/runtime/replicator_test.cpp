@@ -282,7 +282,7 @@ struct FickleSpec : JournalSpec {
     return *led;
   }
   // The next tick does what is set, and then nothing does again.
-  Replicator::News tick(std::size_t test::FickleCluster::*what) {
+  Replicator::News tick(std::size_t test::FickleCluster::* what) {
     (*cluster).*what = 1;
     auto news = replicator->tick();
     (*cluster).*what = 0;

@@ -81,8 +81,7 @@ tl::expected<bool, std::string> lacks_account_details(const Journal& journal) {
     lacks = lacks || (!found.state.closed && !found.state.address);
   };
   const RowQuery rows{static_cast<std::uint8_t>(View::accounts_by_slot), {}, {}};
-  if (!read_page_of<Account>(
-          journal, rows, [&] { return lacks; }, take, ShardScan{}))
+  if (!read_page_of<Account>(journal, rows, [&] { return lacks; }, take, ShardScan{}))
     return tl::unexpected{std::string{"the accounts cannot be read"}};
   return lacks;
 }

@@ -65,8 +65,7 @@ struct HolderOf {
         holder.account = AccountRow{std::move(found.key), found.version, std::move(found.state)};
     };
     const RowQuery rows{static_cast<std::uint8_t>(View::accounts_by_slot), slot_prefix(slot), {}};
-    if (!read_page_of<Account>(
-            runtime.journal, rows, [] { return false; }, take, scan))
+    if (!read_page_of<Account>(runtime.journal, rows, [] { return false; }, take, scan))
       return failed_with(Failure::unavailable);
     scan.add_entry({});
     return Page<Item>{{std::move(holder)}, {}};

@@ -75,8 +75,7 @@ struct FoundOrders {
     for (const std::string& prefix : {document_prefix(seller, text), reference_prefix(text)}) {
       const RowQuery query{static_cast<std::uint8_t>(View::orders_by_reference), prefix, {}};
       const auto take = [&](const Row&, const RowState<Order>& found) { ids.insert(found.key); };
-      if (!read_page_of<Order>(
-              journal, query, [] { return false; }, take, scan))
+      if (!read_page_of<Order>(journal, query, [] { return false; }, take, scan))
         return failed_with(Failure::unavailable);
     }
     return ids;

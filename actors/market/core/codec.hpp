@@ -92,9 +92,7 @@ enum class Scope : std::uint8_t;
 // ---- stream names (the aggregate's letter, then the key) and the slots that select a shard
 
 template <class A>
-concept ShopAggregate = requires {
-  typename ShopStreams::RowOf<A>;
-};
+concept ShopAggregate = requires { typename ShopStreams::RowOf<A>; };
 template <ShopAggregate A>
 inline constexpr char stream_kind<A> = ShopStreams::RowOf<A>::letter;
 

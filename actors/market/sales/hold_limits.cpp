@@ -65,8 +65,7 @@ struct RecentHolds {
       page.rows.push_back({order.placed_at, order.places(), !order.has_ended()});
       scan.add_entry(row.key);
     };
-    if (!read_page_of<Order>(
-            runtime.journal, query, [&] { return is_past; }, take, scan))
+    if (!read_page_of<Order>(runtime.journal, query, [&] { return is_past; }, take, scan))
       return failed_with(Failure::unavailable);
     return page;
   }
@@ -122,8 +121,8 @@ struct OpenWishes {
       page.rows.push_back(wish.quantity);
       scan.add_entry(row.key);
     };
-    const auto read = read_page_of<Waiter>(
-        runtime.journal, query, [&] { return has_failed; }, take, scan);
+    const auto read =
+        read_page_of<Waiter>(runtime.journal, query, [&] { return has_failed; }, take, scan);
     if (!read || has_failed) return failed_with(Failure::unavailable);
     return page;
   }

@@ -197,8 +197,7 @@ struct Dates {
       has_more = true;
     };
     const auto rows = rows_in(View::shows_by_seller, owner_prefix(filter.seller));
-    if (!read_page_of<Show>(
-            node.journal(), rows, [] { return false; }, take, scan))
+    if (!read_page_of<Show>(node.journal(), rows, [] { return false; }, take, scan))
       return failed_with(Failure::unavailable);
     Page<Item> dates;
     for (auto& [key, row] : earliest) {

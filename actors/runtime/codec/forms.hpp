@@ -58,15 +58,11 @@ template <class X, class T>
 concept As = std::same_as<std::remove_const_t<X>, T>;
 
 template <class T>
-concept Composite = requires(T& value) {
-  fields(value);
-};
+concept Composite = requires(T& value) { fields(value); };
 
 // Persisted enums start at 1 and have no gap; last_of() names the end.
 template <class T>
-concept PersistedEnum = std::is_enum_v<T> && requires(T value) {
-  last_of(value);
-};
+concept PersistedEnum = std::is_enum_v<T> && requires(T value) { last_of(value); };
 
 // ---- values: put() writes, get() reads. A reader that has failed gives zeros; it is asked at
 // last.

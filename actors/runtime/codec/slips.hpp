@@ -26,7 +26,8 @@ namespace detail {
 template <class Owner>
 struct AnythingBut {
   template <class T>
-  requires(!std::same_as<T, Owner>) operator T() const {
+    requires(!std::same_as<T, Owner>)
+  operator T() const {
     std::abort();  // never called, but Clang needs a body if T is in an anonymous namespace
   }
 };
@@ -44,8 +45,8 @@ constexpr std::size_t count_members() {
 
 // A member that is not in the list of fields is forgotten.
 template <class T>
-inline constexpr bool lists_all_members = std::tuple_size_v<decltype(fields(std::declval<T&>()))> >=
-                                          detail::count_members<T>();
+inline constexpr bool lists_all_members =
+    std::tuple_size_v<decltype(fields(std::declval<T&>()))> >= detail::count_members<T>();
 
 // Of events or commands: a number that was copied with its line makes one of them the other.
 template <class Variant>

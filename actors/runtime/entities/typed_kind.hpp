@@ -13,9 +13,7 @@ namespace usher {
 namespace detail {
 
 template <class A>
-concept HasOwnHost = requires {
-  typename AggregateHost<A>::Place;
-};
+concept HasOwnHost = requires { typename AggregateHost<A>::Place; };
 
 template <class A>
 const typename A::Key& key_in(AnyRequest& request) {

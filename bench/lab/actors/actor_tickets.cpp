@@ -90,9 +90,7 @@ caf::behavior owner(caf::stateful_actor<Owned>* self, Owned owned) {
         return Answered{};
       },
       [=](const CopiedAsk& ask) { return self->state.serve(ask.call, ask.number); },
-      [=](Peek peek) {
-        return Peeked{peek.ticket, self->state.tickets[peek.place]};
-      },
+      [=](Peek peek) { return Peeked{peek.ticket, self->state.tickets[peek.place]}; },
   };
 }
 
@@ -113,9 +111,7 @@ class Journaled {
         },
         [&own](const CopiedAsk& ask) { own.answer(own.serve(ask.call, ask.number)); },
         [&own](Synced) { own.on_synced(); },
-        [&own](Peek peek) {
-          return Peeked{peek.ticket, own.owned_.tickets[peek.place]};
-        },
+        [&own](Peek peek) { return Peeked{peek.ticket, own.owned_.tickets[peek.place]}; },
     };
   }
 
@@ -177,9 +173,7 @@ class Shard {
           const auto place = ask.call.ticket / shards;
           shard.pass_on(place, std::move(ask));
         },
-        [&shard](Peek peek) {
-          shard.pass_on(peek.place, Peek{0, peek.ticket});
-        },
+        [&shard](Peek peek) { shard.pass_on(peek.place, Peek{0, peek.ticket}); },
     };
   }
 

@@ -47,7 +47,7 @@ struct State {
   std::mutex mutex;
   std::string control;
   std::vector<Rule> rules;
-  struct stat control_seen {};
+  struct stat control_seen{};
   std::map<std::string, Extent> extents;
 };
 
@@ -104,7 +104,7 @@ void look_at_control(State& s) {
     if (name == nullptr) return;
     s.control = name;
   }
-  struct stat now {};
+  struct stat now{};
   if (stat(s.control.c_str(), &now) != 0) {
     s.rules.clear();
     s.control_seen = {};

@@ -107,9 +107,8 @@ inline bool add_node(Shop& shop, int node, const Arguments& more = {},
              return Client{shop.port(node)}.get("/healthz").status == 200 &&
                     shop.readiness(node).status == 503;
            }) &&
-           eventually([&] {
-             return ask_cluster(shop[1], {"add", shop.link_address(node)}).status == 0;
-           });
+           eventually(
+               [&] { return ask_cluster(shop[1], {"add", shop.link_address(node)}).status == 0; });
   });
   shop.start(node, more, environment);
   return added.get();

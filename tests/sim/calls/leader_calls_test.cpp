@@ -27,7 +27,7 @@ struct Sale : ShowCluster {
 
   OrderId place() { return await(order(at(*other), shows[0], 4)).value().id; }
   template <class T>
-  std::uint64_t cost(std::atomic<std::uint64_t> Gauges::*counter, Task<T> task) {
+  std::uint64_t cost(std::atomic<std::uint64_t> Gauges::* counter, Task<T> task) {
     const std::uint64_t before = total(counter);
     REQUIRE(await(std::move(task)));
     return total(counter) - before;

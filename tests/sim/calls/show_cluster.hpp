@@ -46,7 +46,7 @@ struct ShowCluster : ShopCluster {
   [[nodiscard]] Member& next_to(const Member& member) const {
     return *members[member.number % members.size()];
   }
-  [[nodiscard]] std::uint64_t total(std::atomic<std::uint64_t> Gauges::*counter) const {
+  [[nodiscard]] std::uint64_t total(std::atomic<std::uint64_t> Gauges::* counter) const {
     std::uint64_t sum = 0;
     for (const auto& each : members)
       if (each->node) sum += each->node->gauges().*counter;

@@ -109,9 +109,8 @@ struct QueriedShop : ShopCluster {
   }
 
   std::string for_sale(TicketSort sort = TicketSort::oldest, const std::string& text = {}) {
-    return pages<TicketRow>([&](auto page) {
-      return entry().tickets.tickets_for_sale({sort, text, page});
-    });
+    return pages<TicketRow>(
+        [&](auto page) { return entry().tickets.tickets_for_sale({sort, text, page}); });
   }
   template <class A>
   std::string history(typename A::Key id) {
@@ -283,9 +282,8 @@ TEST_CASE_FIXTURE(QueriedShop, "unknown queries, invalid arguments and oversized
                                }};
   });
   const auto succeeds = [&](QueryId id, const std::string& arguments) {
-    const auto results = await<std::vector<std::string>>([&](auto done) {
-      queries(1).gather({id, {0}, arguments}, done);
-    });
+    const auto results = await<std::vector<std::string>>(
+        [&](auto done) { queries(1).gather({id, {0}, arguments}, done); });
     return results.has_value();
   };
   CHECK(succeeds(padding_id, ""));
@@ -317,9 +315,8 @@ TEST_CASE_FIXTURE(QueriedShop, "a replica that leaves during a read does not ans
                                  return std::string{};
                                }};
   });
-  CHECK_FALSE(await<RemoteQueries::Results>([&](auto done) {
-    queries(1).gather({leaving_id, {0}, {}}, done);
-  }));
+  CHECK_FALSE(await<RemoteQueries::Results>(
+      [&](auto done) { queries(1).gather({leaving_id, {0}, {}}, done); }));
 }
 
 TEST_CASE_FIXTURE(QueriedShop, "equal public lists share the execution after the running one") {

@@ -34,9 +34,12 @@ bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& ca
 // earlier refusals. The next refusal ends it.
 bool pauses_reversal(const Order::Payment& payment, TimeMs now) {
   return payment.books && now < payment.books->reverse_again_at.value_or(0) &&
-         std::ranges::none_of(payment.refunds, [](const Refund& refund) {
-           return refund.awaits_cover && refund.origin == Refund::Origin::seller && !refund.attempt;
-         });
+         std::ranges::none_of(
+             payment.refunds,
+             [](const Refund& refund) {
+               return refund.awaits_cover && refund.origin == Refund::Origin::seller &&
+                      !refund.attempt;
+             });
 }
 
 }  // namespace
