@@ -21,7 +21,7 @@ async function submit(page: Page, name: string, fields: Record<string, string>) 
 }
 
 async function expectToFit(page: Page, name: string) {
-  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${name}.png`, fullPage: true });
+  if (process.env.SHOTS) await page.screenshot({ path: `screenshots/${name}.png`, fullPage: true });
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
 }
 
