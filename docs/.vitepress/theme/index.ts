@@ -1,3 +1,4 @@
+/// <reference types="vitepress/client" />
 import './tables.css';
 
 export { default } from 'vitepress/theme';
