@@ -1,5 +1,5 @@
-import { fileURLToPath, URL } from 'node:url';
 import js from '@eslint/js';
+import { defineConfig } from 'eslint/config';
 import a11y from 'eslint-plugin-jsx-a11y';
 import hooks from 'eslint-plugin-react-hooks';
 import ts from 'typescript-eslint';
@@ -14,7 +14,7 @@ const layer = (files, forbidden, message) => ({
   },
 });
 
-export default ts.config(
+export default defineConfig(
   { ignores: ['dist', 'node_modules', 'screenshots', 'src/lib/api-types.ts'] },
   js.configs.recommended,
   ...ts.configs.recommendedTypeChecked,
@@ -22,7 +22,7 @@ export default ts.config(
     languageOptions: {
       parserOptions: {
         projectService: { allowDefaultProject: ['eslint.config.js', 'scripts/*.mjs'] },
-        tsconfigRootDir: fileURLToPath(new URL(".", import.meta.url)),
+        tsconfigRootDir: import.meta.dirname,
       },
     },
     rules: {

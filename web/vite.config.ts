@@ -1,31 +1,26 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { catalogues, chunkName } from './scripts/catalogues';
-import { earlyScripts } from './scripts/earlyScripts';
-import { embedScript } from './scripts/embedScript';
-import { offlineWorker } from './scripts/offlineWorker';
-import { precompress } from './scripts/precompress';
-import { sharedChunkOf } from './scripts/sharedChunks';
-
-// Babel is slow, so only files with messages pass through it. Outside development a message's text is
-// left to the catalogues.
-const macros = (file: string, mode: string) => ({
-  plugins: existsSync(file) && /@lingui\/\w+\/macro/.test(readFileSync(file, 'utf8')) ? [['@lingui/babel-plugin-lingui-macro', { stripMessageField: mode !== 'development' }]] : [],
-});
+import { catalogues, chunkName } from './scripts/catalogues.ts';
+import { earlyScripts } from './scripts/earlyScripts.ts';
+import { embedScript } from './scripts/embedScript.ts';
+import { messageMacros } from './scripts/messageMacros.ts';
+import { offlineWorker } from './scripts/offlineWorker.ts';
+import { precompress } from './scripts/precompress.ts';
+import { sharedChunks } from './scripts/sharedChunks.ts';
 
 export default defineConfig(({ mode }) => ({
-  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), earlyScripts(), offlineWorker(), embedScript(), precompress()],
+  plugins: [messageMacros(mode), react(), catalogues(), earlyScripts(), offlineWorker(), embedScript(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {
     target: 'es2022',
+    cssTarget: ['chrome111', 'firefox113', 'safari15.4', 'ios15.4'], // the first with oklch()
     cssCodeSplit: false, // one file costs less than the requests for its parts
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: fonts
     reportCompressedSize: false,
-    rollupOptions: { output: { chunkFileNames: chunkName, manualChunks: sharedChunkOf, onlyExplicitManualChunks: true, experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
+    rolldownOptions: { preserveEntrySignatures: false, output: { chunkFileNames: chunkName, codeSplitting: sharedChunks } },
   },
   server: {
     proxy: { '/api': process.env.USHER_URL ?? 'http://127.0.0.1:3000' },
@@ -33,12 +28,13 @@ export default defineConfig(({ mode }) => ({
   test: {
     environment: 'jsdom',
     include: ['src/**/*.test.{ts,tsx}'],
-    setupFiles: ['src/testing/setup.ts'],
+    setupFiles: ['src/testing/freshModules.ts', 'src/testing/setup.ts'],
     css: { modules: { classNameStrategy: 'non-scoped' } },
     restoreMocks: true,
     // One process loads jsdom and React once. Each file still gets fresh copies of the page's modules, and of
     // Lingui, which keeps the loaded messages.
-    poolOptions: { forks: { singleFork: true } },
+    maxWorkers: 1,
+    isolate: false,
     server: { deps: { inline: ['@lingui/core'] } },
     testTimeout: 60_000,
   },

@@ -1,7 +1,7 @@
 // End-to-end tests against a real node, whose program USHER_BIN names. A NAME.e2e.ts needs Chromium and the
 // built page (npm run build), and a NAME.api.ts needs neither. NAME.long.* run only with USHER_TEST_LONG=1.
 import { defineConfig } from 'vitest/config';
-import { is_long_run } from './support/longRun';
+import { is_long_run } from './support/longRun.ts';
 
 export default defineConfig({
   test: {

@@ -1,11 +1,11 @@
 // Vite plugin: names each language's messages, and the pages at which buyers arrive, in index.html.
 // The node keeps the lines that a visitor needs (http/views/page_parts.hpp). Those scripts run before
 // the first paint, so the first view waits for no second round of requests.
-import type { Plugin, Rollup } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 
 const pages = { '/': 'ListPage', '/shows': 'ListPage', '/shows/:id': 'ShowPage', '/productions/:id': 'ProductionPage' };
 
-type Chunk = Rollup.OutputChunk;
+type Chunk = Rolldown.OutputChunk;
 
 function withImports(chunk: Chunk, chunks: Chunk[]): Chunk[] {
   const found = new Set([chunk]);

@@ -1,6 +1,6 @@
 // Vite plugin: emits /embed.js, whose address must stay the same in every build.
-import { readFile } from 'node:fs/promises';
-import { type Plugin, transformWithEsbuild } from 'vite';
+import type { Plugin } from 'vite';
+import { classicScript } from './classicScript.ts';
 
 const source = 'src/lib/embedScript.ts';
 
@@ -9,9 +9,7 @@ export function embedScript(): Plugin {
     name: 'embed-script',
     apply: 'build',
     async generateBundle() {
-      const text = await readFile(source, 'utf8');
-      const { code } = await transformWithEsbuild(text, source, { format: 'iife', minify: true });
-      this.emitFile({ type: 'asset', fileName: 'embed.js', source: code });
+      this.emitFile({ type: 'asset', fileName: 'embed.js', source: await classicScript(source) });
     },
   };
 }

@@ -1,7 +1,7 @@
 // Vite plugin: emits /sw.js from src/lib/serviceWorker.ts, with the names of this build's files.
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { type Plugin, transformWithEsbuild } from 'vite';
+import type { Plugin } from 'vite';
+import { classicScript } from './classicScript.ts';
 
 const source = 'src/lib/serviceWorker.ts';
 
@@ -14,8 +14,7 @@ export function offlineWorker(): Plugin {
       const files = JSON.stringify(Object.keys(bundle).filter((name) => name.startsWith('assets/')));
       const build = JSON.stringify(createHash('sha256').update(files).digest('hex').slice(0, 12));
       const define = { BUILD_FILES: files, BUILD_ID: build };
-      const { code } = await transformWithEsbuild(await readFile(source, 'utf8'), source, { define, format: 'iife', minify: true });
-      this.emitFile({ type: 'asset', fileName: 'sw.js', source: code });
+      this.emitFile({ type: 'asset', fileName: 'sw.js', source: await classicScript(source, define) });
     },
   };
 }

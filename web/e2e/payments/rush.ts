@@ -1,9 +1,9 @@
 // Benchmark: many buyers pay at once against a stand-in with Stripe's default rate limits.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import type { SellerTotals } from '../../src/lib/schema';
-import { default_limits } from '../stripe/standIn';
-import { type Caller, Shop } from './shop';
+import type { SellerTotals } from '../../src/lib/schema.ts';
+import { default_limits } from '../stripe/standIn.ts';
+import { type Caller, Shop } from './shop.ts';
 
 const usage = `npm run bench:payments -- [--buyers 3000] [--nodes 1] [--rate 25] [--latency 300] [--webhooks] [--challenges] [--kill]
   --rate        Stripe's limit per endpoint and second; the account gets four times as much

@@ -2,9 +2,9 @@
 // It writes its certificate to the folder, and then stand-in.json with what a shop needs to use it.
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { StripeStandIn } from '../stripe/standIn';
-import { webhook_secret } from '../stripe/webhooks';
-import { selfSigned } from './shop';
+import { StripeStandIn } from '../stripe/standIn.ts';
+import { webhook_secret } from '../stripe/webhooks.ts';
+import { selfSigned } from './shop.ts';
 
 const [folder = '.', ...urls] = process.argv.slice(2);
 const { url, secretKey, publishableKey, webhooks, ledger } = await StripeStandIn.start({ tls: selfSigned(folder) });

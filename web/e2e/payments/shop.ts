@@ -3,11 +3,11 @@ import { execFile, execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ErrorEntry } from '../../src/lib/schema';
-import { type StandInOptions, StripeStandIn } from '../stripe/standIn';
-import { webhook_secret } from '../stripe/webhooks';
-import { Client, newEmail } from '../support/client';
-import { builtPage, freePort, Node, operator_token, repository, shopBinary } from '../support/node';
+import type { ErrorEntry } from '../../src/lib/schema.ts';
+import { type StandInOptions, StripeStandIn } from '../stripe/standIn.ts';
+import { webhook_secret } from '../stripe/webhooks.ts';
+import { Client, newEmail } from '../support/client.ts';
+import { builtPage, freePort, Node, operator_token, repository, shopBinary } from '../support/node.ts';
 
 export type Settings = Record<string, string | number | boolean>;
 
@@ -33,10 +33,13 @@ export interface Answer<T> {
 type HeaderValues = Record<string, string>;
 
 export class Caller {
-  constructor(
-    private readonly url: string,
-    private readonly credentials: HeaderValues,
-  ) {}
+  private readonly url: string;
+  private readonly credentials: HeaderValues;
+
+  constructor(url: string, credentials: HeaderValues) {
+    this.url = url;
+    this.credentials = credentials;
+  }
 
   at(node: Node): Caller {
     return new Caller(node.url, this.credentials);
@@ -71,12 +74,15 @@ export function selfSigned(folder: string): { key: Buffer; cert: Buffer } {
 
 export class Shop {
   readonly nodes: Node[] = [];
+  readonly stripe: StripeStandIn;
+  private readonly folder: string;
+  private options: ShopOptions;
 
-  private constructor(
-    readonly stripe: StripeStandIn,
-    private readonly folder: string,
-    private options: ShopOptions,
-  ) {}
+  private constructor(stripe: StripeStandIn, folder: string, options: ShopOptions) {
+    this.stripe = stripe;
+    this.folder = folder;
+    this.options = options;
+  }
 
   static async open(options: ShopOptions = {}): Promise<Shop> {
     const folder = mkdtempSync(join(tmpdir(), 'usher-stripe-'));

@@ -1,6 +1,6 @@
 // The platform's balance at Stripe, as a list of balance transactions in one currency.
 import type Stripe from 'stripe';
-import { type BalanceTransaction, newId, nowSeconds } from './objects';
+import { type BalanceTransaction, newId, nowSeconds } from './objects.ts';
 
 export interface BalanceOptions {
   /** Stripe's prices. The default is 2.9% and 30 for a charge, and 1,500 for a dispute. */
@@ -37,8 +37,10 @@ export class Balance {
   available: number;
   currency: string;
   onCredit: () => void = () => undefined;
+  private readonly options: BalanceOptions;
 
-  constructor(private readonly options: BalanceOptions) {
+  constructor(options: BalanceOptions) {
+    this.options = options;
     this.prices = options.fees ?? default_fees;
     this.available = options.funds ?? default_funds;
     this.currency = options.settlement?.currency ?? 'usd';

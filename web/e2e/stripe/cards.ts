@@ -1,5 +1,5 @@
 // Test cards, named as in `pm_card_NAME` and `tok_NAME`, and the amounts that a card can be charged.
-import { type CardError, invalidParameter } from './objects';
+import { type CardError, invalidParameter } from './objects.ts';
 
 export interface Card {
   email?: string; // from the billing details of its payment method

@@ -1,8 +1,8 @@
 // The stand-in's endpoints, each with the name of the official client's type for its parameters.
 import type Stripe from 'stripe';
-import type { Account, Ledger } from './ledger';
-import { ApiFailure, find, invalidParameter, newId, nowSeconds } from './objects';
-import { webhook_secret } from './webhooks';
+import type { Account, Ledger } from './ledger.ts';
+import { ApiFailure, find, invalidParameter, newId, nowSeconds } from './objects.ts';
+import { webhook_secret } from './webhooks.ts';
 
 interface Endpoint {
   type: string;

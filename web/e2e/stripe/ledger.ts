@@ -1,10 +1,10 @@
 // The state of one Stripe account and its transitions, without HTTP. Tests call it directly to act
 // as the cardholder, the bank or somebody in Stripe's dashboard.
 import type Stripe from 'stripe';
-import { Balance, type BalanceOptions } from './balance';
-import { type Card, cards, challenge_unsupported, checkAmount, failed_challenge } from './cards';
-import { ApiFailure, find, invalidParameter, newId, nowSeconds, refusal } from './objects';
-import type { ApplicationFee, CardError, Charge, Dispute, Intent, Metadata, Refund, Reversal, Transfer, WebhookEvent } from './objects';
+import { Balance, type BalanceOptions } from './balance.ts';
+import { type Card, cards, challenge_unsupported, checkAmount, failed_challenge } from './cards.ts';
+import { ApiFailure, find, invalidParameter, newId, nowSeconds, refusal } from './objects.ts';
+import type { ApplicationFee, CardError, Charge, Dispute, Intent, Metadata, Refund, Reversal, Transfer, WebhookEvent } from './objects.ts';
 
 export const api_version: Stripe.LatestApiVersion = '2026-12-16.endive';
 
@@ -41,11 +41,10 @@ export class Ledger {
   private readonly methodsByToken = new Map<string, string>();
   private readonly links = new Map<string, { account: Account; returnUrl: string }>();
   private unfunded: Refund[] = []; // pending, oldest first
+  readonly livemode: boolean;
 
-  constructor(
-    readonly livemode: boolean,
-    options: BalanceOptions = {},
-  ) {
+  constructor(livemode: boolean, options: BalanceOptions = {}) {
+    this.livemode = livemode;
     this.balance = new Balance(options);
     this.balance.onCredit = () => this.sendFundedRefunds();
   }

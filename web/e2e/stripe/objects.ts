@@ -75,12 +75,15 @@ export interface WebhookEvent {
 
 /** An error response. `executed` says that execution had begun, so the idempotency key stores it. */
 export class ApiFailure extends Error {
-  constructor(
-    readonly status: number,
-    readonly error: { type: string; message: string; code?: string; param?: string; payment_intent?: Intent },
-    readonly executed = true,
-  ) {
+  readonly status: number;
+  readonly error: { type: string; message: string; code?: string; param?: string; payment_intent?: Intent };
+  readonly executed: boolean;
+
+  constructor(status: number, error: ApiFailure['error'], executed = true) {
     super(error.message);
+    this.status = status;
+    this.error = error;
+    this.executed = executed;
   }
 }
 

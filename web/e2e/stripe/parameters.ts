@@ -1,6 +1,6 @@
 // Decodes request parameters, and checks recorded ones against the official client's types.
 import { fileURLToPath } from 'node:url';
-import { type EndpointName, endpoints } from './endpoints';
+import { type EndpointName, endpoints } from './endpoints.ts';
 
 export type Params = Record<string, unknown>;
 

@@ -24,12 +24,12 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BalanceOptions } from './balance';
-import { type EndpointName, endpoints, expanded } from './endpoints';
-import { Ledger } from './ledger';
-import { ApiFailure } from './objects';
-import { decodeForm, type Params } from './parameters';
-import { WebhookSender } from './webhooks';
+import type { BalanceOptions } from './balance.ts';
+import { type EndpointName, endpoints, expanded } from './endpoints.ts';
+import { Ledger } from './ledger.ts';
+import { ApiFailure } from './objects.ts';
+import { decodeForm, type Params } from './parameters.ts';
+import { WebhookSender } from './webhooks.ts';
 
 /** Calls accepted in any one second. */
 export interface Limits {
@@ -81,8 +81,10 @@ export class StripeStandIn {
   private readonly server: Server;
   private readonly keys = new Map<string, { request: string; reply?: Reply }>();
   private lastSecond: Call[] = [];
+  private readonly options: StandInOptions;
 
-  private constructor(private readonly options: StandInOptions) {
+  private constructor(options: StandInOptions) {
+    this.options = options;
     const mode = options.testMode ? 'test' : 'live';
     this.secretKey = `sk_${mode}_stand_in`;
     this.publishableKey = `pk_${mode}_stand_in`;

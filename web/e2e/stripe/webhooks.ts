@@ -1,7 +1,7 @@
 // Sends events as Stripe does, signed by the official client.
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import type { WebhookEvent } from './objects';
+import type { WebhookEvent } from './objects.ts';
 
 export const webhook_secret = 'whsec_of_the_stand_in';
 const retry_ms = 500;

@@ -6,11 +6,13 @@ export interface Made {
 
 export class Client {
   private cookie = '';
+  private readonly url: string;
+  readonly email: string;
 
-  constructor(
-    private readonly url: string,
-    readonly email: string,
-  ) {}
+  constructor(url: string, email: string) {
+    this.url = url;
+    this.email = email;
+  }
 
   static async signUp(url: string, email: string): Promise<Client> {
     const client = new Client(url, email);

@@ -50,14 +50,19 @@ export const shopOrigins = new Set<string>();
 export class Node {
   private process: ChildProcess | null = null;
   log = ''; // what it wrote to standard error, the last part of it
+  readonly url: string;
+  private readonly folder: string;
+  private readonly program: string;
+  private readonly args: string[];
+  private readonly readyAt: string; // a path that is answered with 200 once it serves
 
-  private constructor(
-    readonly url: string,
-    private readonly folder: string,
-    private readonly program: string,
-    private readonly args: string[],
-    private readonly readyAt: string, // a path that is answered with 200 once it serves
-  ) {}
+  private constructor(url: string, folder: string, program: string, args: string[], readyAt: string) {
+    this.url = url;
+    this.folder = folder;
+    this.program = program;
+    this.args = args;
+    this.readyAt = readyAt;
+  }
 
   /** `args` go to `usher serve`, such as --order-ttl 3s. */
   static async start(...args: string[]): Promise<Node> {

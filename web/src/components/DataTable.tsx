@@ -1,5 +1,5 @@
 // A table of records. On a phone, each row becomes a card.
-import { type ColumnDef, getCoreRowModel, useReactTable } from '@tanstack/react-table';
+import { type ColumnDef, type RowData, tableFeatures, useTable } from '@tanstack/react-table';
 import type { ReactNode } from 'react';
 import css from './DataTable.module.css';
 
@@ -18,24 +18,21 @@ interface Props<Row> {
   idOf: (row: Row) => string;
 }
 
-export function DataTable<Row>({ label, columns, rows, idOf }: Props<Row>): ReactNode {
+const features = tableFeatures({});
+
+export function DataTable<Row extends RowData>(props: Props<Row>): ReactNode {
+  type Definition = ColumnDef<typeof features, Row>;
+  const { label, columns, rows, idOf } = props;
   const definitions = columns
     .filter((column) => column !== false)
-    .map((meta): ColumnDef<Row> => ({ id: meta.header, meta }));
-  // eslint-disable-next-line react-hooks/incompatible-library -- the React Compiler is not in use
-  const table = useReactTable({
-    data: rows,
-    columns: definitions,
-    getRowId: idOf,
-    getCoreRowModel: getCoreRowModel(),
-    manualPagination: true,
-  });
-  const columnOf = (definition: ColumnDef<Row>): Column<Row> => definition.meta as Column<Row>;
+    .map((meta): Definition => ({ id: meta.header, meta }));
+  const table = useTable({ features, data: rows, columns: definitions, getRowId: idOf });
+  const columnOf = (definition: Definition): Column<Row> => definition.meta as Column<Row>;
   return (
     <table className={css.table} aria-label={label}>
       <thead>
         <tr>
-          {table.getVisibleLeafColumns().map(({ id, columnDef }) => (
+          {table.getAllLeafColumns().map(({ id, columnDef }) => (
             <th key={id} scope="col" data-number={columnOf(columnDef).isNumber}>
               {id}
             </th>
@@ -45,7 +42,7 @@ export function DataTable<Row>({ label, columns, rows, idOf }: Props<Row>): Reac
       <tbody>
         {table.getRowModel().rows.map((row) => (
           <tr key={row.id}>
-            {row.getVisibleCells().map(({ column }, index) => {
+            {row.getAllCells().map(({ column }, index) => {
               const { header, cell, isNumber, isUnlabelled } = columnOf(column.columnDef);
               return index === 0 ? (
                 <th key={header} scope="row">

@@ -63,7 +63,9 @@ test('currencies have decimals of their own', () => {
 
 test('the sign is known in whatever way the browser’s own language writes it', () => {
   const { NumberFormat } = Intl;
-  const inJapan = (_: unknown, options: Intl.NumberFormatOptions) => new NumberFormat('ja', options);
+  function inJapan(_: unknown, options: Intl.NumberFormatOptions) {
+    return new NumberFormat('ja', options);
+  }
   vi.spyOn(Intl, 'NumberFormat').mockImplementation(inJapan as typeof NumberFormat);
   expect(['¥1,000', '￥1000', '１０００円'].map((typed) => tidyPrice(typed, { code: 'jpy', decimals: 0 }))).toEqual(['1000', '1000', '1000']);
 });

@@ -83,7 +83,7 @@ describe('without payouts, a restored offer is not sold', () => {
     await recover(shop);
     expect((await cheap.pay()).code).toBe('ticket_withdrawn');
     shop.stripe.ledger.closeDispute(dispute, 'won');
-    await expect.poll(cheap.pay).toMatchObject({ status: 201 });
+    await expect.poll(() => cheap.pay()).toMatchObject({ status: 201 });
   });
 
   test('to a buyer whose failed payment is still under way in the backup', async () => {
