@@ -42,7 +42,8 @@ test('every pretend card says what it does', async () => {
 test('a page that is loaded in the middle of a payment waits for the outcome', async () => {
   const order = server.addOrder(server.addTicket(), { status: 'awaiting:payment', version: 1 });
   openPage(`/orders/${order.id}`, server);
-  expect(await screen.findByText('Your card is being charged')).toBeInTheDocument();
+  // The notice is a Suspense fallback at first, so an element that was found may be gone a moment later.
+  await waitFor(() => expect(screen.getByText('Your card is being charged')).toBeInTheDocument());
   expect(screen.queryByRole('button', { name: /^Pay/ })).not.toBeInTheDocument();
   server.settle(order, 'complete', 'paid');
   expect(await screen.findByText('It is yours')).toBeInTheDocument();
