@@ -13,7 +13,7 @@ const manager = await jetstreamManager(connection);
 const subject = 'usher.ticket.*';
 const stream = await manager.streams.find(subject);
 const { name } = await manager.consumers.add(stream, {
-  durable_name: 'replica',
+  durable_name: 'ticket-replica',
   filter_subject: subject,
   deliver_policy: DeliverPolicy.All,
   ack_policy: AckPolicy.Explicit,
