@@ -15,7 +15,6 @@ from .shows import CATEGORY, PRICE, publish_show
 from .systems import ROOT, Context, System, Usher
 
 WEB = ROOT / "web"
-STAND_IN_RUNNER = WEB / "node_modules/.bin/vite-node"
 VISITORS = "bench/usher-visitors"  # in a build folder
 UNLIMITED_CALLS = 1_000_000
 WEBHOOKS_PER_SECOND_MAX = 2_000  # They all come from one address.
@@ -71,8 +70,7 @@ class Theatre:
 def stand_in(context: Context, ports: list[int]) -> Iterator[list[str]]:
     """Gives the options with which a node uses it."""
     description = context.scratch / "stand-in.json"
-    process = Process([str(STAND_IN_RUNNER), "--root", str(WEB),
-                       str(WEB / "e2e/payments/serveStandIn.ts"), "--", str(context.scratch),
+    process = Process(["node", str(WEB / "e2e/payments/serveStandIn.ts"), str(context.scratch),
                        *(f"http://127.0.0.1:{port}/api/payments/webhook" for port in ports)],
                       context.scratch / "stand-in.log")
     try:

@@ -15,7 +15,7 @@ from harness import scenario  # noqa: E402
 from harness.purchase import INVOICE, open_purchases  # noqa: E402
 from harness.step_cost import (PEER_REQUESTS, READ_ROUNDS, StepCost,  # noqa: E402
                                peer_requests, read_rounds)
-from harness.theatre import STAND_IN_RUNNER, WEB  # noqa: E402
+from harness.theatre import WEB  # noqa: E402
 from node_process import ROOT, usher_binary  # noqa: E402
 
 # Peer requests and ReadIndex rounds per purchase. Lower a bound when its step gets cheaper.
@@ -80,7 +80,7 @@ class Purchase(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not (STAND_IN_RUNNER.exists() and (WEB / "dist").exists()):
+    if not (WEB / "dist").exists():
         print("skipped: the web page is not built")
         sys.exit(77)
     unittest.main()
