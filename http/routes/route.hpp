@@ -36,24 +36,31 @@ auto read_after(const First& first, const Input& input, Context& context, const 
     return input(context, request);
 }
 
-// The cases are written out, because GCC miscompiles several awaits in one initializer.
+// The handler is a member and no argument of the coroutine, because GCC 16 crashes on a coroutine
+// frame that holds a pointer to a function whose signature has a type of an unnamed namespace.
 template <class Handle, class... Inputs>
-Reply run(Handle& handle, const std::tuple<Inputs...>& inputs, Context& context,
-          const Request& request) {
+struct HandlerWithInputs {
   static_assert(sizeof...(Inputs) <= 3, "combine some inputs into one");
-  auto first = co_await std::get<0>(inputs)(context, request);
-  if constexpr (sizeof...(Inputs) == 1) {
-    co_return co_await handle(context, request, first);
-  } else {
-    auto second = co_await read_after(first, std::get<1>(inputs), context, request);
-    if constexpr (sizeof...(Inputs) == 2) {
-      co_return co_await handle(context, request, first, second);
+
+  // The cases are written out, because GCC miscompiles several awaits in one initializer.
+  Reply operator()(Context& context, const Request& request) {
+    auto first = co_await std::get<0>(inputs)(context, request);
+    if constexpr (sizeof...(Inputs) == 1) {
+      co_return co_await handle(context, request, first);
     } else {
-      auto third = co_await read_after(first, std::get<2>(inputs), context, request);
-      co_return co_await handle(context, request, first, second, third);
+      auto second = co_await read_after(first, std::get<1>(inputs), context, request);
+      if constexpr (sizeof...(Inputs) == 2) {
+        co_return co_await handle(context, request, first, second);
+      } else {
+        auto third = co_await read_after(first, std::get<2>(inputs), context, request);
+        co_return co_await handle(context, request, first, second, third);
+      }
     }
   }
-}
+
+  Handle handle;
+  const std::tuple<Inputs...> inputs;
+};
 
 template <class Input>
 bool allows_partial(const Input& input) {
@@ -81,10 +88,8 @@ class Route {
     if constexpr (sizeof...(Inputs) == 0)
       run_ = std::move(handle);
     else
-      run_ = [handler = std::move(handle), all = std::tuple{std::move(inputs)...}](
-                 Context& context, const Request& request) mutable {
-        return route_detail::run(handler, all, context, request);
-      };
+      run_ = route_detail::HandlerWithInputs<Handle, Inputs...>{std::move(handle),
+                                                                std::tuple{std::move(inputs)...}};
   }
 
   explicit operator bool() const { return static_cast<bool>(run_); }
