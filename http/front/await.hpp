@@ -51,8 +51,6 @@ asio::awaitable<std::optional<AnyAnswer>> suspended(std::function<void(Resume)> 
 }  // namespace await_detail
 
 // `start` gets the callback to hand on; it is called once, before this suspends.
-// (In GCC 12, arguments of a co_await expression that are temporaries have had bugs: everything
-// below is named first.)
 template <class T, class Start>
 asio::awaitable<T> awaited(Start start) {
   const Trace& trace = current_trace();

@@ -1,23 +1,26 @@
 # A clang-tidy check for the expressions with co_await that GCC miscompiles. It is not in .clang-tidy,
-# because version 14 cannot read custom checks.
+# because it runs on the older files too.
 #
-# GCC 12 copies an aggregate or a lambda in such an expression byte by byte, and then destroys both
-# copies. It also evaluates temporaries in the branch of ?:, && or || that is not taken.
+# GCC 16 evaluates temporaries in the branch of ?:, && or || that is not taken. It also leaks the first
+# members of an aggregate if the coroutine is destroyed while it awaits a later one.
 InheritParentConfig: true
 Checks: custom-miscompiled-await
 CustomChecks:
   - Name: miscompiled-await
-    # A bound temporary is one with a destructor. Unless a function or a constructor made it, it is an
-    # aggregate or a lambda. forCallable leaves out the bodies of lambdas.
+    # forCallable leaves out the bodies of lambdas. An aggregate that is initialized with parentheses
+    # has no matcher, so it is found by excluding the other expressions of class type.
     Query: |
       match exprWithCleanups(
         hasDescendant(coawaitExpr(forCallable(decl().bind("coroutine")))),
         forCallable(equalsBoundNode("coroutine")),
         hasDescendant(expr(
           anyOf(
-            expr(anyOf(cxxBindTemporaryExpr(), cxxNewExpr()),
-                 unless(has(expr(ignoringParenCasts(invocation()))))),
             initListExpr(hasDescendant(coawaitExpr())),
+            expr(hasType(hasCanonicalType(recordType())),
+                 hasDescendant(coawaitExpr()),
+                 unless(anyOf(invocation(), castExpr(), memberExpr(), unaryOperator(), parenExpr(),
+                              arraySubscriptExpr(), coawaitExpr(), lambdaExpr(), opaqueValueExpr(),
+                              cxxBindTemporaryExpr(), materializeTemporaryExpr()))),
             conditionalOperator(),
             binaryOperator(hasAnyOperatorName("&&", "||"))),
           forCallable(equalsBoundNode("coroutine"))).bind("part"))

@@ -14,8 +14,8 @@
 // stay on their connection's thread (http/routes/reply.hpp).
 //
 // GCC miscompiles some expressions that contain `co_await`. In such an expression, write no `?:`,
-// `&&` or `||`, and build no aggregate or lambda that has a destructor. Name it on the line before.
-// `./dev check` reports the rest.
+// `&&` or `||`, and do not await inside the initializer of an aggregate. Name the value on the line
+// before. `./dev check` reports such expressions.
 #pragma once
 
 #include <coroutine>
