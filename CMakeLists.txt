@@ -1,12 +1,18 @@
 # Usher: one static library per layer. The link lines below are the architecture's arrows:
 #   main -> http -> market -> runtime -> (persistence | consensus) -> base; tests/tidy checks the
 #   includes too. Beside the shop's http and market stands examples/blog, on `service` as they are.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(usher VERSION 0.5.0 LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Usher needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is version "
+                      "${CMAKE_CXX_COMPILER_VERSION}. To change the compiler, delete ${PROJECT_BINARY_DIR}.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and a scanned file cannot join a unity build
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(THREADS_PREFER_PTHREAD_FLAG ON)
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
@@ -28,12 +34,13 @@ if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
 endif()
 
+include(cmake/gcc_runtime.cmake)
 include(cmake/unity.cmake)
 include(cmake/layers.cmake)
 
 add_library(usher_flags INTERFACE)
 target_include_directories(usher_flags INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-target_compile_features(usher_flags INTERFACE cxx_std_20)
+target_compile_features(usher_flags INTERFACE cxx_std_23)
 if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   target_compile_options(usher_flags INTERFACE
                          "$<BUILD_INTERFACE:-Wall;-Wextra;-Wshadow;-Wconversion>")
@@ -43,11 +50,9 @@ if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   target_compile_definitions(usher_flags INTERFACE $<BUILD_INTERFACE:USHER_LEAN_HEADERS>)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 reports maybe-uninitialized inside std::variant, std::optional and coroutine frames.
-  # Optimised, it reports -Wrestrict inside std::string's operator+ (GCC bug 105651).
-  # Nor does it see that a coroutine frame's operator new and delete are a pair.
-  target_compile_options(usher_flags INTERFACE -Wno-maybe-uninitialized -Wno-mismatched-new-delete
-                         $<$<CONFIG:Release>:-Wno-restrict>)
+  # GCC reports maybe-uninitialized for guarded reads of std::optional and for empty buffers.
+  # StreamTable skips the aggregates that a file has not defined yet, and it does so on purpose.
+  target_compile_options(usher_flags INTERFACE -Wno-maybe-uninitialized -Wno-sfinae-incomplete)
 endif()
 include(cmake/sanitizers.cmake)
 

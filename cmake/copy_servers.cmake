@@ -1,6 +1,6 @@
 # cmake -D FROM=build_folder -D TO=folder -P copy_servers.cmake
 # Tests start these copies, so that linking the servers again does not disturb a test run.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(MAKE_DIRECTORY ${TO})
 file(LOCK ${TO} DIRECTORY)

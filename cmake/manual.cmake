@@ -1,7 +1,7 @@
 # cmake -D SOURCE=repository -D OUT=folder -P manual.cmake
 # Lays out the documentation for installing and for ./dev docs. Links are rewritten to the new
 # layout; a link to a file that is not installed becomes that file's path in the source tree.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # The files below FOLDER that match the patterns are installed below DESTINATION.
 macro(package folder destination glob)

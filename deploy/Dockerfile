@@ -7,9 +7,17 @@
 # The image installs the Debian package, whose dependencies are read from the program itself: no
 # list of libraries here can be out of date.
 
-# By Debian's npm, which fetches a Node that is new enough.
-FROM debian:12 AS page
+# ./dev fetches GCC, CMake and Node.js with micromamba, because Debian's are too old.
+FROM docker.io/mambaorg/micromamba:2 AS micromamba
+
+FROM debian:12 AS tools
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ca-certificates
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 WORKDIR /usher
+ENV PATH=/usher/build/toolchain/bin:$PATH
+
+FROM tools AS page
 COPY dev .
 COPY scripts scripts
 COPY deploy/packages.txt deploy/
@@ -17,8 +25,7 @@ COPY docs/openapi.yaml docs/
 COPY web web
 RUN ./dev page
 
-FROM debian:12 AS build
-WORKDIR /usher
+FROM tools AS build
 COPY deploy/packages.txt deploy/
 RUN apt-get update \
  && sed -n -e '/^# \[build\]/,/^# \[test\]/p' -e '/^# \[package\]/,/^# \[/p' deploy/packages.txt \
@@ -28,6 +35,7 @@ RUN apt-get update \
 COPY dev .
 COPY scripts scripts
 RUN ./dev unpack-cluster
+RUN ./dev compiler
 COPY . .
 COPY --from=page /usher/web/dist web/dist
 RUN cmake --preset release -DUSHER_TESTS=OFF -DUSHER_BENCH=OFF \

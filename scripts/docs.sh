@@ -2,8 +2,7 @@
 # ./dev docs: the manual as a website, built from the pages that `cmake --install` installs.
 
 build_docs() {  # into build/docs/site
-  command -v cmake >/dev/null || need build
-  need_node && install_node_modules docs/.vitepress && rm -rf build/docs &&
+  need_cmake && need_node && install_node_modules docs/.vitepress && rm -rf build/docs &&
     cmake -D "SOURCE=$PWD" -D "OUT=$PWD/build/docs/pages" -P cmake/manual.cmake &&
     ln -s ../../docs/.vitepress/node_modules build/docs/node_modules &&  # the pages import Vue
     build/docs/node_modules/.bin/vitepress build docs &&

@@ -6,6 +6,7 @@ help() {
 Usage: ./dev COMMAND [ARGS]
 
 Each command first installs the packages it needs (deploy/packages.txt; Debian 12 or 13).
+If the PATH lacks GCC 16, CMake 4.4 or Node.js 26, it installs them to build/toolchain with micromamba.
 Paths in ARGS are relative to your directory; ./data and ./build are in the repository.
 
   run [ARGS]        build the server and web page, then serve http://127.0.0.1:3000 from ./data

@@ -42,7 +42,12 @@ install_packages() {  # PACKAGE...
   fi
 }
 
-need() {  # GROUP...: installs what is missing of these groups
+need() {  # GROUP...: installs what is missing of these groups, and a compiler for those that build
+  need_packages "$@" || return 1
+  [[ ! " $* " =~ \ (build|workbook)\  ]] || need_compiler
+}
+
+need_packages() {  # GROUP...
   local group package missing=()
   warn_if_unsupported
   if ! command -v apt-get >/dev/null; then
@@ -104,7 +109,7 @@ need_kubernetes() {
   [ -x "$programs/bin/kubectl" ] || command -v kubectl >/dev/null || return 0
   [ -d build/kubernetes/node_modules/kubernetes-types ] || ! need_node ||
     npm install --prefix build/kubernetes --no-save --no-audit --no-fund kubernetes-types@1.30.0 \
-      typescript@5.9.3 yaml@2 >&2 || say "cannot install the Kubernetes type definitions"
+      typescript@7 yaml@2 >&2 || say "cannot install the Kubernetes type definitions"
 }
 
 # An S3-compatible server, which Debian does not have.

@@ -1,34 +1,7 @@
 # shellcheck shell=bash
-# Node, the web page and the listener example.
-
-readonly node_versions="20.19, 22.13, 24 or later"  # "engines" of web/package.json
-readonly node_version_fallback=22
+# The web page and the listener example.
 
 has_web() { [ -f web/package.json ]; }
-
-node_is_recent() {
-  command -v npm >/dev/null && node -e '
-    const [major, minor] = process.versions.node.split(".").map(Number);
-    const minors = { 20: 19, 22: 13 };
-    process.exit(major >= 24 || minor >= minors[major] ? 0 : 1);' 2>/dev/null
-}
-
-# Node as the page's tools want it. Debian 12's own is too old for them, but its npm can install a
-# recent one, which then stays in build/node.
-need_node() {
-  PATH=$PWD/build/node/node_modules/.bin:$PATH
-  node_is_recent && return 0
-  command -v npm >/dev/null || need web || true
-  if command -v npm >/dev/null; then
-    say "installing Node $node_version_fallback to build/node"
-    npm install --prefix build/node --no-save --no-audit --no-fund \
-      "node@$node_version_fallback" npm@10 >&2 || true
-  fi
-  hash -r
-  node_is_recent && return 0
-  say "the web page needs Node $node_versions, and npm"
-  return 1
-}
 
 install_node_modules() (  # FOLDER: as its package-lock.json says
   cd "$1" || exit

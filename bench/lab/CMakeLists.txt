@@ -30,7 +30,7 @@ if(NOT USHER_ASAN AND NOT USHER_TSAN)
 endif()
 add_test(NAME lab_self_test COMMAND usher-lab self-test)
 set_tests_properties(lab_self_test PROPERTIES TIMEOUT 240 LABELS long ENVIRONMENT
-                     "TSAN_OPTIONS=halt_on_error=1 suppressions=${here}/tsan_suppressions.txt")
+                     TSAN_OPTIONS=halt_on_error=1)
 
 find_program(ERL erl)
 find_program(ERLC erlc)

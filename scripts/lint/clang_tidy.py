@@ -10,7 +10,6 @@ from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
-# From this version on, the checks skip system headers, which saves a third of the time.
 PROGRAM = "clang-tidy-22"
 COMPILE_COMMANDS = Path("build/release/compile_commands.json")
 ENTRY_POINT = re.compile(r"\bint main\(")
@@ -64,7 +63,9 @@ def flags() -> list[str]:
         for word in shlex.split(entry["command"].replace(" -isystem ", " -isystem")):
             if word.startswith(("-D", "-I", "-isystem")):
                 found[word.partition("=")[0]] = word
-    return ["-std=c++20", *found.values(), *ANALYZER_DEPTH]
+    libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+    return ["-std=c++23", f"--gcc-install-dir={Path(libgcc).parent}", *found.values(),
+            *ANALYZER_DEPTH]
 
 
 def run(files: list[Path], *options: str) -> str:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 import clang_tidy
 from new_files import is_test
 
+CLANG_FORMAT = "clang-format-22"
 FORMATTED_AT_A_TIME = 100
 GO_TAGS = ("", "mutants,simulation")
 TYPESCRIPT_PROJECTS = (Path("web"), Path("examples/listener"))  # ./dev test runs their tsc
@@ -31,7 +32,7 @@ def run(*command: str | Path, folder: Path = Path()) -> str:
 def format_checks(files: list[Path]) -> Iterator[Check]:
     for first in range(0, len(files), FORMATTED_AT_A_TIME):
         batch = files[first:first + FORMATTED_AT_A_TIME]
-        yield Check(batch, partial(run, "clang-format", "--dry-run", "-Werror", *batch))
+        yield Check(batch, partial(run, CLANG_FORMAT, "--dry-run", "-Werror", *batch))
 
 
 def cpp_checks(files: list[Path], *options: str) -> Iterator[Check]:

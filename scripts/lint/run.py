@@ -10,7 +10,7 @@ from pathlib import Path
 
 import clang_tidy
 from cache import Passed, key_of, version_of
-from linters import CHECKS, Check
+from linters import CHECKS, CLANG_FORMAT, Check
 from new_files import baseline, language_of, new_among, paths_in
 
 PROGRAMS = {"c++": [clang_tidy.PROGRAM], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
@@ -38,7 +38,7 @@ def lint_keys(linter: str, files: list[Path], sources: list[Path]) -> dict[Path,
 
 
 def format_keys(files: list[Path]) -> dict[Path, str]:
-    version = version_of("clang-format")
+    version = version_of(CLANG_FORMAT)
     return {file: key_of([file, Path(".clang-format")], version) for file in files}
 
 

@@ -8,15 +8,16 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from deploy_test import DEPLOY, SOURCE, Podman, run, run_alone
+from deploy_test import DEPLOY, SOURCE, Podman, need, run, run_alone
 
 
 def dockerfile_options(folder):
-    """Shares this machine's compiler cache and npm's extra authorities with the stages."""
+    """Shares this machine's compiler cache and extra certificate authorities with the stages."""
     text, options = (DEPLOY / "Dockerfile").read_text(), []
     # In Podman 4.3, --env does not reach the commands of these stages.
     if bundle := os.environ.get("NODE_EXTRA_CA_CERTS"):
-        text = text.replace(" AS page\n", " AS page\nENV NODE_EXTRA_CA_CERTS=/extra-ca.crt\n")
+        text = text.replace(" AS tools\n", " AS tools\nENV NODE_EXTRA_CA_CERTS=/extra-ca.crt "
+                            "MAMBA_SSL_VERIFY=/extra-ca.crt\n")
         options += ["--volume", f"{bundle}:/extra-ca.crt:ro"]
     cache = shutil.which("ccache") and run("ccache", "--get-config", "cache_dir").strip()
     if cache and Path(cache).is_dir():
@@ -27,11 +28,22 @@ def dockerfile_options(folder):
     return ["--file", folder / "Dockerfile", *options]
 
 
+def make_micromamba_image(podman):
+    """Stands in for the published image, so that no registry of images is needed."""
+    context = podman.folder / "micromamba"
+    context.mkdir()
+    shutil.copy(shutil.which("micromamba"), context)
+    (context / "Dockerfile").write_text("FROM scratch\nCOPY micromamba /bin/\n")
+    podman("build", "--pull=never", "--tag", "docker.io/mambaorg/micromamba:2", context)
+
+
 def main():
+    need("micromamba")
     with tempfile.TemporaryDirectory(prefix="usher-image-") as folder:
         podman = Podman(Path(folder))
         try:
             podman.make_bases()
+            make_micromamba_image(podman)
             podman("tag", "docker.io/library/debian:12-slim", "docker.io/library/debian:12")
             subprocess.run([*podman.command, "build", "--pull=never", "--tag", "usher",
                             *dockerfile_options(podman.folder), SOURCE],

@@ -25,7 +25,7 @@ endfunction()
 file(GLOB fuzzers CONFIGURE_DEPENDS *_fuzz.cpp)
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # libFuzzer needs instrumented code. Only the parsers and what they link to are compiled, which
-  # saves time and avoids asio's coroutines, which Clang 14 cannot compile.
+  # saves time.
   add_library(usher_fuzzed STATIC)
   fuzzed_sources(base charset currency hex host_port ids phrase read_file text trace)
   fuzzed_sources(config *)
@@ -58,9 +58,6 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
                         dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_zxcvbn
                         Threads::Threads ${CMAKE_DL_LIBS})
-  # Clang 14 needs these to read headers that declare coroutines, as in .clang-tidy.
-  target_compile_definitions(usher_fuzzed PUBLIC __cpp_impl_coroutine=201902L ASIO_HAS_CO_AWAIT=1
-                             ASIO_HAS_STD_COROUTINE=1)
   add_library(usher_fuzz_entry OBJECT libfuzzer_entry.cpp)
   target_link_libraries(usher_fuzz_entry PUBLIC usher_fuzzed)
   add_custom_target(fuzzers)

@@ -1,6 +1,6 @@
 # Joins SOURCES into OUTPUT, with the bugs that the file BUGS lists. They are switched on by name
 # (shop/seeded_bug.hpp).
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(code "#include \"tests/sim/shop/seeded_bug.hpp\"\n")
 foreach(source IN LISTS SOURCES)

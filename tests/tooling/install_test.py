@@ -114,6 +114,14 @@ class Installed(Project):
             for path in re.findall(r"share/doc/usher[\w/.-]*\w", (self.prefix / name).read_text()):
                 self.assertTrue((self.prefix / path).exists(), f"{name}: {path}")
 
+    def test_the_program_loads_the_installed_cpp_library_and_nothing_from_the_build(self):
+        program = self.prefix / "bin/usher"
+        self.assertEqual(re.findall(r"\(R(?:UN)?PATH\).*\[(.*)]", self.call("readelf", "-d", program)),
+                         ["$ORIGIN/../lib/usher"])
+        loaded = dict(re.findall(r"(\S+) => (\S+)", self.call("ldd", program)))
+        for name in ["libstdc++.so.6", "libgcc_s.so.1"]:
+            self.assertTrue((self.prefix / "lib/usher" / name).samefile(loaded[name]), name)
+
     def test_the_raft_library_has_no_simulation_code(self):
         if not HAS_RAFT:
             self.skipTest("the Raft library is not built")

@@ -14,7 +14,7 @@ source_files | XDG_CACHE_HOME=$0/build/cache python3 -B scripts/lint/run.py "$@"
 class Lint(Sandbox):
     def setUp(self):
         super().setUp()
-        self.need("git", "clang-format", "clang-tidy-22", "flake8", "mypy", "shellcheck")
+        self.need("git", "clang-format-22", "clang-tidy-22", "flake8", "mypy", "shellcheck")
         shutil.copytree(SOURCE / "scripts", self.folder / "scripts")
         for name in [".clang-format", ".clang-tidy", "tests/.clang-tidy", ".flake8", ".mypy.ini"]:
             self.write(name, (SOURCE / name).read_text())

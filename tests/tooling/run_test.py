@@ -21,7 +21,7 @@ class Run(Sandbox):
             need_cluster() { :; }; has_web() { false; }; build_shop""")
 
     def test_the_build_time_is_announced_only_if_there_is_something_to_compile(self):
-        self.write("CMakeLists.txt", """cmake_minimum_required(VERSION 3.25)
+        self.write("CMakeLists.txt", """cmake_minimum_required(VERSION 4.4)
             project(small CXX)
             file(GLOB sources CONFIGURE_DEPENDS *.cpp)
             add_executable(usher ${sources})""")

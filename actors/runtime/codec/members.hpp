@@ -22,9 +22,8 @@
 namespace usher {
 
 template <class T>
-concept PlainStruct = std::is_class_v<T> && std::is_aggregate_v<T> && !requires {
-  std::tuple_size<T>::value;
-};
+concept PlainStruct =
+    std::is_class_v<T> && std::is_aggregate_v<T> && !requires { std::tuple_size<T>::value; };
 
 namespace detail {
 
@@ -36,7 +35,7 @@ struct MemberBinder<0> {
   static auto call(auto&, auto& visit) { return visit(); }
 };
 
-// C++20 has no structured binding of variable length.
+// C++23 has no structured binding of variable length.
 #define USHER_MEMBER_BINDER(count, ...)          \
   template <>                                    \
   struct MemberBinder<count> {                   \
@@ -97,9 +96,8 @@ template <class T>
 using MemberTypesOf = decltype(visit_members(std::declval<T&>(), detail::CollectTypes{}));
 
 template <class T>
-concept EncodedByMembers = PlainStruct<T> && !Composite<T> && !requires {
-  typename T::HasOwnFormat;
-};
+concept EncodedByMembers =
+    PlainStruct<T> && !Composite<T> && !requires { typename T::HasOwnFormat; };
 
 struct PutEach {
   ByteWriter& out;
@@ -133,7 +131,7 @@ void get(ByteReader&, AddedField<T, Since>&) {}
 template <Composite T>
 constexpr bool accounts_for_all_members() {
   std::size_t count = std::tuple_size_v<decltype(fields(std::declval<T&>()))>;
-  if constexpr (requires(T & value) { unlisted(value); })
+  if constexpr (requires(T& value) { unlisted(value); })
     count += std::tuple_size_v<decltype(unlisted(std::declval<T&>()))>;
   return count == MemberTypesOf<T>::fixed_count;
 }

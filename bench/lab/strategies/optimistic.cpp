@@ -3,7 +3,7 @@
 //
 // A published state never changes, and whoever reads it keeps it alive (shared_ptr). So the swap
 // cannot be fooled by an address that was freed and used again (ABA): the address that it compares
-// with is still held by the one who compares. GCC 12's std::atomic<std::shared_ptr> is not
+// with is still held by the one who compares. GCC's std::atomic<std::shared_ptr> is not
 // lock-free: it locks one bit of the pointer for as long as it takes to count a reference. No lock
 // is held while deciding.
 #include <atomic>

@@ -1,0 +1,37 @@
+# Usher is built with a newer C++ library than Debian's. So Clang must be told where that library is,
+# and the installed program takes it along.
+
+# usher_gcc_folder(VARIABLE FILE): the real folder of a file of the GCC in use, or else on the PATH.
+function(usher_gcc_folder variable name)
+  set(gcc g++)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    set(gcc ${CMAKE_CXX_COMPILER})
+  endif()
+  execute_process(COMMAND ${gcc} -print-file-name=${name} OUTPUT_VARIABLE path
+                  OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  file(REAL_PATH ${path} path)
+  cmake_path(GET path PARENT_PATH ${variable})
+  return(PROPAGATE ${variable})
+endfunction()
+
+usher_gcc_folder(gcc_libraries libstdc++.so)
+list(APPEND CMAKE_BUILD_RPATH ${gcc_libraries})
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  usher_gcc_folder(gcc_installation libgcc.a)
+  add_compile_options(--gcc-install-dir=${gcc_installation})
+  add_link_options(--gcc-install-dir=${gcc_installation})
+endif()
+
+# usher_install_gcc_runtime(PROGRAM): installs GCC's shared libraries to lib/usher, where PROGRAM and
+# the Debian libraries that it loads then find them.
+function(usher_install_gcc_runtime program)
+  set_target_properties(${program} PROPERTIES INSTALL_RPATH $ORIGIN/../lib/usher
+                                              INSTALL_REMOVE_ENVIRONMENT_RPATH ON)
+  set(stripped ${PROJECT_BINARY_DIR}/gcc-runtime)
+  file(MAKE_DIRECTORY ${stripped})
+  foreach(name IN ITEMS libstdc++.so.6 libgcc_s.so.1)
+    execute_process(COMMAND ${CMAKE_STRIP} --strip-unneeded -o ${stripped}/${name} ${gcc_libraries}/${name}
+                    COMMAND_ERROR_IS_FATAL ANY)
+    install(FILES ${stripped}/${name} DESTINATION lib/usher)
+  endforeach()
+endfunction()
