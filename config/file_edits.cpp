@@ -44,9 +44,8 @@ std::string unquoted(std::string_view text) {
   const char quote = text.starts_with('\'') || text.starts_with('"') ? text.front() : '\0';
   std::string value;
   for (std::size_t i = quote ? 1 : 0; i < text.size() && text[i] != quote; ++i) {
-    const bool is_escape =
-        text[i] == '\\' && i + 1 < text.size() && quote != '\'' &&
-        (!quote || escaped_in_quotes.find(text[i + 1]) != std::string_view::npos);
+    const bool is_escape = text[i] == '\\' && i + 1 < text.size() && quote != '\'' &&
+                           (!quote || escaped_in_quotes.contains(text[i + 1]));
     value += text[is_escape ? ++i : i];
   }
   return value;
@@ -54,7 +53,7 @@ std::string unquoted(std::string_view text) {
 
 std::string in_quotes(std::string_view value) {
   const auto is_plain = [](char c) {
-    return is_word_character(c) || std::string_view{"+,-./:=@"}.find(c) != std::string_view::npos;
+    return is_word_character(c) || std::string_view{"+,-./:=@"}.contains(c);
   };
   if (std::ranges::all_of(value, is_plain)) return std::string{value};
   if (value.find_first_of("'\\") == std::string_view::npos) return '\'' + std::string{value} + '\'';

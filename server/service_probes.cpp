@@ -75,8 +75,7 @@ http::HealthItem ServiceProbes::try_public_url() const {
   HttpsCall request;
   request.url = url + "/api/shop";
   const auto answer = send(std::move(request));
-  if (answer && answer->status == 200 &&
-      answer->body.find("\"guestCheckout\"") != std::string::npos)
+  if (answer && answer->status == 200 && answer->body.contains("\"guestCheckout\""))
     return {"public_url", ok, "A shop answers at " + url + "."};
   return {"public_url", failed, "No shop answers at " + url + ": " + outcome_of(answer) + ".",
           advice};

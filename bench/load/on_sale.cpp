@@ -81,8 +81,7 @@ class ShowBuyer final : public Script {
   enum Step : std::size_t { hold, pay, cancel, idle };
 
   static bool is_sold_out(const Response& response) {
-    return response.body.find("sold_out") != std::string_view::npos ||
-           response.body.find("no_seats_together") != std::string_view::npos;
+    return response.body.contains("sold_out") || response.body.contains("no_seats_together");
   }
 
   bool arrive() {

@@ -38,7 +38,7 @@ std::string usual_form(std::string_view key, std::string answer) {
     if (answer == "yes" || answer == "y") return "true";
     return answer == "no" || answer == "n" ? "false" : answer;
   }
-  const bool has_scheme = answer.find("://") != std::string::npos;
+  const bool has_scheme = answer.contains("://");
   if (key == "server.public_url") {
     const std::string url =
         completed_url(has_scheme ? lowered(answer) : "https://" + lowered(answer));
@@ -48,7 +48,7 @@ std::string usual_form(std::string_view key, std::string answer) {
                : std::string{scheme} + ascii_domain(url.substr(scheme.size()));
   }
   if (key == "mail.smtp_url" && !has_scheme) {
-    if (answer.find(':') == std::string::npos) answer += ":587";
+    if (!answer.contains(':')) answer += ":587";
     return (answer.ends_with(":465") ? "smtps://" : "smtp://") + answer;
   }
   if (key == "archive.url" && answer.starts_with('/')) return "file://" + answer;
@@ -273,7 +273,7 @@ class Setup {
                          " does not exist. Install caddy, or pass --no-caddy for another proxy");
     create(folder / "usher.caddy", caddy_site());
     std::string text = text_of_file(main, "");
-    if (text.find("import usher.caddy") == std::string::npos) text += "\nimport usher.caddy\n";
+    if (!text.contains("import usher.caddy")) text += "\nimport usher.caddy\n";
     save(main, text);
   }
 

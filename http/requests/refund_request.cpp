@@ -29,7 +29,7 @@ tl::unexpected<Complaint> refund_error(Phrase message, const char* field) {
 
 bool has_only(const JsonValue& body, std::initializer_list<std::string_view> fields) {
   return body.is_object() && std::ranges::all_of(body.children(), [&](const JsonValue& member) {
-           return std::ranges::count(fields, member.key) > 0;
+           return std::ranges::contains(fields, member.key);
          });
 }
 

@@ -37,8 +37,7 @@ std::optional<std::string> origin_of_site(std::string_view address) {
     return is_alpha(c) || is_digit(c) || c == '-' || c == '.';
   };
   if (host.size() > host_bytes_max || !std::ranges::all_of(host, is_of_a_host) ||
-      ('.' + host + '.').find("..") != std::string::npos ||
-      (host.find('.') == std::string::npos && host != "localhost"))
+      ('.' + host + '.').contains("..") || (!host.contains('.') && host != "localhost"))
     return std::nullopt;
   return (is_plain ? "http://" : "https://") + host + port;
 }
@@ -59,7 +58,7 @@ Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
           code::invalid_site,
           phrase("Site {0} must be an address such as https://www.theatre.example", i + 1),
           "origins[" + std::to_string(i) + ']'));
-    else if (std::ranges::count(sites, *origin) == 0)
+    else if (!std::ranges::contains(sites, *origin))
       sites.push_back(*origin);
   }
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};

@@ -73,7 +73,7 @@ nlohmann::json canonical_form(const JsonValue& value) {
 // Passwords are left out, because this hash is fast. A replay that starts a session checks them.
 std::string body_hash(const Context& context, const Request& request) {
   constexpr std::size_t parsed_bytes_max = 256 * 1024;
-  const bool is_about_account = route_name(request).find(" api/users/") != std::string::npos;
+  const bool is_about_account = route_name(request).contains(" api/users/");
   if (request.body.size() <= parsed_bytes_max)
     if (const auto body = object_body(context, request)) {
       nlohmann::json canonical = canonical_form(*body);

@@ -26,8 +26,7 @@ std::string_view take_until(std::string_view& text, char end) {
 std::string language_mark(std::string_view html, const Request& request) {
   for (const std::string_view tag : wanted_languages(request))
     for (const std::string_view name : {tag, tag.substr(0, tag.find('-'))})
-      if (!name.starts_with('/') && html.find(mark_for(name)) != std::string_view::npos)
-        return mark_for(name);
+      if (!name.starts_with('/') && html.contains(mark_for(name))) return mark_for(name);
   return mark_for("en");
 }
 

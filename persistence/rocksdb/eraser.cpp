@@ -181,8 +181,7 @@ bool Eraser::is_in_redo_log(const std::vector<Pending>& erasures) const {
   const erasing::Iterator at{database_.db->NewIterator({}, database_.redo)};
   for (at->SeekToFirst(); at->Valid(); at->Next())
     for (const Pending& each : erasures)
-      if (each.record && at->value().ToStringView().find(each.record->stream) != std::string::npos)
-        return true;
+      if (each.record && at->value().ToStringView().contains(each.record->stream)) return true;
   return !at->status().ok();
 }
 

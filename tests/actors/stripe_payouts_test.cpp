@@ -124,7 +124,7 @@ TEST_CASE("an account that converts its charges pays out at the rate of the last
   SUBCASE("unless it does not convert") {
     const auto failure = Scripted{{is_short, page(charged, false)}}.pay().error();
     CHECK(failure.kind == Kind::rejected);
-    CHECK(failure.why.find("too low") != std::string::npos);
+    CHECK(failure.why.contains("too low"));
   }
   SUBCASE("without the rate nothing is decided, because an earlier attempt may have paid") {
     CHECK(Scripted{{is_short, fails(500, "api_error")}}.pay().error().kind == Kind::failed);
@@ -164,7 +164,7 @@ TEST_CASE("an account also requests card payments if transfers need them") {
   CHECK(stripe.admin.create_account({ada, "", "jp"}).value() == "acct_1");
   const auto asked = stripe.server.asked();
   CHECK(asked.at(0).body.find("card_payments") == std::string::npos);
-  CHECK(asked.at(1).body.find("card_payments") != std::string::npos);
+  CHECK(asked.at(1).body.contains("card_payments"));
   CHECK(asked.at(0).idempotency_key != asked.at(1).idempotency_key);
 }
 

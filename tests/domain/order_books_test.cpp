@@ -265,7 +265,7 @@ TEST_CASE("a refused debt is tried again under new keys, less and less often") {
     sale.gateway_refuses();
     CHECK(sale.remind(wait_ms - 1).empty());
     CHECK(is_only(sale.remind(1), Endpoint::create_refund, 10'000));
-    CHECK(std::count(ids.begin(), ids.end(), sale.last().id) == 0);
+    CHECK(!std::ranges::contains(ids, sale.last().id));
   }
   CHECK(sale.paid().refunds.size() == 2);
   CHECK(delay_after_refusals(1'000) == hour_ms);

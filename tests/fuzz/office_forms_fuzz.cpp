@@ -24,8 +24,7 @@ void demand(bool condition) {
 }
 
 void check_text(const std::string& text, std::size_t length_max) {
-  demand(is_utf8(text) && count_code_points(text) <= length_max &&
-         text.find('\r') == std::string::npos);
+  demand(is_utf8(text) && count_code_points(text) <= length_max && !text.contains('\r'));
 }
 
 template <class T>
@@ -70,12 +69,11 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   }
   if (const auto sale = read_counter_sale(body); is_valid(sale)) {
     check_text(sale->contact.address, postal_address_length_max);
-    demand(sale->contact.email.find('\n') == std::string::npos);
+    demand(!sale->contact.email.contains('\n'));
     demand(read_contact(body) == sale->contact);
   }
   if (const auto bank = read_bank_account(body); is_valid(bank))
-    demand(parse_iban(in_groups_of_four(bank->iban)) == bank->iban &&
-           bank->holder.find('\n') == std::string::npos);
+    demand(parse_iban(in_groups_of_four(bank->iban)) == bank->iban && !bank->holder.contains('\n'));
   if (const auto answers = read_answers(body); is_valid(answers))
     for (const GivenAnswer& answer : *answers) check_text(answer.value, Question::text_length_max);
   if (const auto receipt = read_receipt(body, {}); is_valid(receipt))
@@ -89,7 +87,7 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   }
   if (const auto message = read_message(body); is_valid(message)) {
     check_text(message->text, ShowMessage::text_length_max);
-    demand(message->subject.find('\n') == std::string::npos);
+    demand(!message->subject.contains('\n'));
   }
   if (const auto search = read_order_search(body); is_valid(search))
     check_text(search->text, OrderSearch::length_max);

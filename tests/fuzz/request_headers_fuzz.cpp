@@ -103,7 +103,7 @@ void check_entity_tags(const std::string& list) {
   const bool is_valid = is_wildcard || !tags.empty();
   demand(is_etag_list(list) == is_valid);
   if (!is_valid) return demand(status_after("If-Match", list, current) == 400);
-  const bool matches = is_wildcard || std::ranges::count(tags, current) > 0;
+  const bool matches = is_wildcard || std::ranges::contains(tags, current);
   demand(status_after("If-Match", list, current) == (matches ? 200 : 412));
   demand(status_after("If-None-Match", list, current) == (matches ? 304 : 200));
   if (!tags.empty()) demand(names_etag(list, tags.back()));
@@ -243,7 +243,7 @@ void check_cookies(const std::string& value) {
   const Request alone = post_with({{"Cookie", value}});
   const Request among = post_with({{"Cookie", "session=a; " + value + "; session=b"}});
   auto expected = cookies(alone, "session");
-  for (const auto each : expected) demand(each.find(';') == std::string_view::npos);
+  for (const auto each : expected) demand(!each.contains(';'));
   expected.insert(expected.begin(), "a");
   expected.emplace_back("b");
   demand(cookies(among, "session") == expected);

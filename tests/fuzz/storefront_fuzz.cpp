@@ -24,7 +24,7 @@ void check_description(std::string_view text) {
   for (auto at = html.find('<'); at != std::string::npos; at = html.find('<', at + 1)) {
     const auto first = html.find_first_not_of('/', at + 1);
     const std::string name = html.substr(first, html.find_first_of(" >", first) - first);
-    if (allowed.find(' ' + name + ' ') == std::string_view::npos) std::abort();
+    if (!allowed.contains(' ' + name + ' ')) std::abort();
   }
   for (auto at = html.find("href=\""); at != std::string::npos; at = html.find("href=\"", at + 1))
     if (std::string_view{"hHmMtT"}.find(html[at + 6]) == std::string_view::npos) std::abort();

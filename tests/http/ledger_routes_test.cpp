@@ -102,10 +102,10 @@ TEST_CASE("until every node is upgraded, what is new asks for the upgrade") {
   const Answer totals = api.get("/api/seller/totals", {api.as("ada")});
   for (const Answer& answer : answers) {
     CHECK(answer.status == 503);
-    CHECK_MESSAGE(answer.text.find("upgraded") != std::string::npos, answer.text);
+    CHECK_MESSAGE(answer.text.contains("upgraded"), answer.text);
   }
   // It asks for the seller's sales instead, which the fake market does not have.
-  CHECK(totals.text.find("upgraded") == std::string::npos);
+  CHECK(!totals.text.contains("upgraded"));
 }
 
 }  // namespace ledger_routes_test

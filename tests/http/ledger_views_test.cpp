@@ -198,7 +198,7 @@ TEST_CASE("each row of sales.csv is one sale, with its own buyer and price") {
   const std::string text = csv.take();
   for (const std::string& row : {first.hex() + R"(","bob","","","","",100,usd,resold,,no,no)",
                                  second.hex() + R"(","eve","","","","",60,usd,sold,,yes,yes)"})
-    CHECK_MESSAGE(text.find(row + ",1970-01-01 00:00:00,") != std::string::npos, text);
+    CHECK_MESSAGE(text.contains(row + ",1970-01-01 00:00:00,"), text);
 }
 
 TEST_CASE("the export keeps test money apart, and a user's text stays text") {

@@ -118,7 +118,7 @@ TEST_CASE("each strategy answers every party correctly, in memory and with group
       const Plan plan = draw_plan(settings);
       const History history = sell(plan);
       CHECK(fault_of(plan, history).value_or("none") == "none");
-      CHECK(std::ranges::count(history.outcomes, Verdict::none, &Outcome::verdict) == 0);
+      CHECK(!std::ranges::contains(history.outcomes, Verdict::none, &Outcome::verdict));
       CHECK(history.has_sync_times == is_durable);
       CHECK((history.syncs > 0) == is_durable);
     }

@@ -19,9 +19,7 @@ namespace {
 constexpr ShardNumber shard_count = 12;
 constexpr std::uint64_t mebibyte = 1 << 20;
 
-bool mentions(const std::string& text, const char* part) {
-  return text.find(part) != std::string::npos;
-}
+bool mentions(const std::string& text, const char* part) { return text.contains(part); }
 
 // Every shard has one record of 1 MiB.
 struct Running {

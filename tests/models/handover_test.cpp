@@ -110,7 +110,7 @@ TEST_CASE("the first revision contains every acknowledged ballot") {
 
 TEST_CASE("a handover that does not stop ballots or wait for a quorum loses a change") {
   for (const Mutant mutant : {Mutant::ballots_continue, Mutant::awaits_no_reports})
-    CHECK(models::explore(Handover{mutant}).wrong.find("is lost") != std::string::npos);
+    CHECK(models::explore(Handover{mutant}).wrong.contains("is lost"));
 }
 
 }  // namespace handover_test

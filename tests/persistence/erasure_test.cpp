@@ -27,8 +27,7 @@ bool is_in_files(const std::filesystem::path& folder, const std::string& text) {
     for (const auto& [name, bytes] : listed) {
       if (bytes == 0) continue;
       std::ifstream in{name, std::ios::binary};
-      if (std::string{std::istreambuf_iterator<char>{in}, {}}.find(text) != std::string::npos)
-        return true;
+      if (std::string{std::istreambuf_iterator<char>{in}, {}}.contains(text)) return true;
     }
     if (files(folder) == listed) return false;
   }

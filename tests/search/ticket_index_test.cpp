@@ -232,7 +232,7 @@ TEST_CASE("an index over its memory limit is discarded, and returns when the tic
   const TicketSearch request{TicketSort::oldest, "opera", {}};
   CHECK_FALSE(search_page(index, request).has_value());
   CHECK(index.bytes() == 0);
-  CHECK(log.find("readers.search_index_bytes_max") != std::string::npos);
+  CHECK(log.contains("readers.search_index_bytes_max"));
   shop.store.visits = 0;
   CHECK_FALSE(search_page(index, request).has_value());
   CHECK(shop.store.visits == 0);
@@ -284,7 +284,7 @@ TEST_CASE("a shard with more titles than one segment holds is searched in order"
         const Window window{sort, is_descending, {}, 30};
         std::vector<std::string> expected, found;
         for (std::size_t i = 0; i < count; ++i)
-          if (i % erased_every != 0 && std::to_string(i).find(text) != std::string::npos)
+          if (i % erased_every != 0 && std::to_string(i).contains(text))
             expected.emplace_back(key_for(i).by(sort));
         std::sort(expected.begin(), expected.end());
         if (is_descending) std::reverse(expected.begin(), expected.end());

@@ -68,7 +68,7 @@ struct Shop : JournalOn<MemoryPlace> {
   }
   [[nodiscard]] bool stores(std::string_view text) const {
     return std::ranges::any_of(files(folder), [&](const auto& file) {
-      return file.second > 0 && text_of(file.first).find(text) != std::string::npos;
+      return file.second > 0 && text_of(file.first).contains(text);
     });
   }
 

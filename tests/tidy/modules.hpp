@@ -29,7 +29,7 @@ struct ModularLayer {
 
   [[nodiscard]] const Module* module_of(std::string_view path) const {
     const std::string_view name = relative(path);
-    const bool is_top_level = name.find('/') == std::string_view::npos;
+    const bool is_top_level = !name.contains('/');
     for (const Module& candidate : modules)
       for (const std::string_view prefix : candidate.members)
         if (prefix.empty() ? is_top_level : name.starts_with(prefix)) return &candidate;

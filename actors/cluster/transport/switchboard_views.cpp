@@ -65,7 +65,7 @@ std::string Switchboard::address_to_dial(NodeNumber node) {
   if (std::exchange(them.is_told_address, false) && !them.address.empty()) return them.address;
   std::vector<std::string> candidates{address_of(node)};
   const auto consider = [&](const std::string& address) {
-    if (!address.empty() && std::count(addresses_.begin(), addresses_.end(), address) == 0)
+    if (!address.empty() && !std::ranges::contains(addresses_, address))
       candidates.push_back(address);
   };
   consider(place_at(founding_.own(), node).address);

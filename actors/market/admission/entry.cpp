@@ -55,7 +55,7 @@ Task<HolderDetails> holder_details(Invocation call, TicketId id, Ticket::State t
     const auto page = co_await call.market.admission.tickets(selection, newest);
     for (const TicketRow& row : page.rows)
       if (row.id != id && row.state.listing.show == ticket.listing.show && row.state.valid_code() &&
-          std::ranges::count(details.others, row.id, &TicketRow::id) == 0)
+          !std::ranges::contains(details.others, row.id, &TicketRow::id))
         details.others.push_back(row);
   }
   co_return details;

@@ -16,7 +16,7 @@ Answered<std::vector<TicketId>> tickets_to_give_back(const std::vector<Pass>& pa
   std::vector<TicketId> tickets;
   std::size_t known = 0;
   for (const Pass& pass : passes) {
-    if (!named.empty() && std::find(named.begin(), named.end(), pass.id) == named.end()) continue;
+    if (!named.empty() && !std::ranges::contains(named, pass.id)) continue;
     if (pass.status == Pass::Status::transferred || pass.status == Pass::Status::resold) continue;
     ++known;
     if (pass.status == Pass::Status::refunded) continue;
@@ -41,7 +41,7 @@ Task<Seen<Order>> give_back(Invocation call, OrderId id, RefundRequest request) 
   auto tickets = co_await tickets_to_give_back(passes, request.tickets);
   if (tickets.empty()) co_return order;
   const auto costs_money = [&](const LineItem& item) {
-    return item.price != Money{} && std::ranges::count(tickets, item.ticket) > 0;
+    return item.price != Money{} && std::ranges::contains(tickets, item.ticket);
   };
   const bool is_paid = std::ranges::any_of(order.state->items(), costs_money);
   if (is_paid && call.user() != order.state->buyer) co_return rejected_as(Rejection::not_owner);

@@ -155,7 +155,7 @@ class S3 final : public Bucket {
   // 409 says that another request for the object was under way.
   static bool may_pass(const Answer& answer) {
     constexpr std::array statuses{408, 409, 429, 500, 502, 503, 504};
-    return !answer || std::ranges::count(statuses, answer->status) > 0 ||
+    return !answer || std::ranges::contains(statuses, answer->status) ||
            (answer->status == 400 && code_in(*answer) == "RequestTimeout");
   }
 
@@ -170,7 +170,7 @@ class S3 final : public Bucket {
       Answer answer = send_once(method, target, body, condition);
       // A list that fails after its status line still has status 200.
       if (answer && answer->status == 200 && target.starts_with('?') &&
-          answer->body.find("</ListBucketResult>") == std::string::npos)
+          !answer->body.contains("</ListBucketResult>"))
         answer = tl::unexpected{NoAnswer{"the answer is not a complete list of objects"}};
       if (!may_pass(answer) || attempts >= options_.attempts_max || Steady::now() >= give_up_at)
         return answer;
@@ -235,8 +235,7 @@ Result<std::unique_ptr<Bucket>> open_bucket(const BucketOptions& options) {
     if (!base_url(endpoint)) return malformed;
   }
   path = std::string{trimmed(path, "/")} + "/";
-  if (path == "/" || !is_plain_path(path) || path.find("//") != std::string::npos ||
-      path.find("./") != std::string::npos)
+  if (path == "/" || !is_plain_path(path) || path.contains("//") || path.contains("./"))
     return malformed;
   if (!base_url(endpoint) || !is_plain_path(complete.region))
     return tl::unexpected<std::string>{

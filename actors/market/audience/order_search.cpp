@@ -131,7 +131,7 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
   std::size_t examined = 0;
   const std::string wanted = folded(text);
   const TicketVisit look = [&](const TicketRow& row) {
-    const bool is_named = wanted.find('-') == std::string::npos
+    const bool is_named = !wanted.contains('-')
                               ? row.state.sale() && row.id.hex().ends_with(wanted)
                               : folded(printed_reference(*keys.state, row)) == wanted;
     if (is_named) ids.insert(row.state.sale()->order);
@@ -153,7 +153,7 @@ Task<Ids> by_seat(Invocation call, ShowId show, std::string text) {
   const TicketVisit look = [&](const TicketRow& row) {
     const Ticket::Seat& seat = row.state.seat;
     const auto is_named = [&](const std::string& label) {
-      return label.empty() || wanted.find(' ' + folded(label) + ' ') != std::string::npos;
+      return label.empty() || wanted.contains(' ' + folded(label) + ' ');
     };
     if (row.state.sale() && wanted.ends_with(' ' + folded(seat.number)) && is_named(seat.row))
       (is_named(seat.section) ? in_section : anywhere).insert(row.state.sale()->order);
@@ -172,11 +172,11 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
     ids.emplace(id->bytes());
     co_return ids;
   }
-  if (text.find('@') != std::string::npos) co_return co_await by_account(call, seller, text);
+  if (text.contains('@')) co_return co_await by_account(call, seller, text);
   const std::string serial = serial_in(text);
   if (!serial.empty()) co_return co_await by_door_reference(call, seller, serial, show);
   const std::string reference = door_reference_in(text, is_unknown);
-  if (show && is_unknown && text.find(' ') != std::string::npos &&
+  if (show && is_unknown && text.contains(' ') &&
       text.find_first_of("0123456789") != std::string::npos) {
     auto seated = co_await by_seat(call, *show, text);
     if (!seated.empty()) co_return seated;
@@ -196,7 +196,7 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
   std::vector<OrderRow> rows = std::move(indexed.rows);
   std::size_t added = 0;
   for (auto id = ids.rbegin(); id != ids.rend() && added < AudienceService::found_max; ++id) {
-    if (std::ranges::count(rows, *id, &OrderRow::id) > 0) continue;
+    if (std::ranges::contains(rows, *id, &OrderRow::id)) continue;
     const auto order = co_await attempt(call.market.orders.get(*id, call.deadline()));
     if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
     if (!order || !is_searched(*order->state, seller, show)) continue;
@@ -213,7 +213,7 @@ Task<std::vector<UserId>> guests_with(Invocation call, UserId seller, std::strin
                                       std::optional<ShowId> show) {
   constexpr std::size_t address_bytes_max = 1'024;
   std::vector<UserId> guests;
-  if (email.size() > address_bytes_max || email.find('@') == std::string::npos) co_return guests;
+  if (email.size() > address_bytes_max || !email.contains('@')) co_return guests;
   const auto found = co_await call.market.audience.find(seller, email, show);
   for (const OrderRow& row : found.rows)
     if (row.state.contact && mailbox_name(row.state.contact->email) == mailbox_name(trimmed(email)))

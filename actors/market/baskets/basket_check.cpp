@@ -80,7 +80,7 @@ std::vector<std::string> BasketCheck::missing_orders(ShardNumber shard_count,
   std::vector<std::string> faults;
   for (const auto& [link, side] : unmatched_) {
     const OrderId& other = side.is_basket ? link.second : link.first;
-    const bool is_held = std::ranges::count(held, ShardMap{shard_count}.shard_of(other.slot())) > 0;
+    const bool is_held = std::ranges::contains(held, ShardMap{shard_count}.shard_of(other.slot()));
     const bool is_refunded = side.is_basket && !side.is_sender && side.returned == side.amount;
     if (side.is_committed && is_held && !is_refunded)
       faults.push_back(basket_check::fault_of(link, "are not both recorded"));

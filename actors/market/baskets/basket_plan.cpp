@@ -121,8 +121,7 @@ Phrase why_not_joined(const Order::State& order, const Order::State& first, bool
 void add_title(std::string& titles, const std::string& title) {
   if (titles.empty())
     titles = title;
-  else if (titles.find(title) == std::string::npos &&
-           titles.size() + title.size() < title_bytes_max)
+  else if (!titles.contains(title) && titles.size() + title.size() < title_bytes_max)
     titles += ", " + title;
 }
 

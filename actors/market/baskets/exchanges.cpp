@@ -45,7 +45,7 @@ std::vector<GivenAnswer> carried_answers(const Order::State& old,
     const auto question = std::ranges::find(asked, answer.question, &Question::id);
     if (question == asked.end() || question->is_per_ticket != answer.ticket.has_value() ||
         question->kind != old.answers->find_question(answer.question)->kind ||
-        (!question->options.empty() && std::ranges::count(question->options, answer.value) == 0))
+        (!question->options.empty() && !std::ranges::contains(question->options, answer.value)))
       continue;
     if (answer.ticket) {
       const auto given =

@@ -117,7 +117,7 @@ Checkout night_of(const SeasonDates& dates, const SeasonOrder& wanted, const Sea
   }
   const auto asked = show.details.questions.value_or(std::vector<Question>{});
   std::erase_if(additions.answers.given, [&](const GivenAnswer& answer) {
-    return std::ranges::count(asked, answer.question, &Question::id) == 0;
+    return !std::ranges::contains(asked, answer.question, &Question::id);
   });
   return checkout;
 }

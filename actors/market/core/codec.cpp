@@ -22,7 +22,7 @@ bool all_nodes_read_release_0_4() { return writable_version() >= version_of_rele
 bool all_nodes_read_release_0_5() { return writable_version() >= version_of_release_0_5; }
 bool all_nodes_read_scopes(const std::vector<Scope>& scopes) {
   return cluster_version >= version_of_cluster_scope ||
-         std::find(scopes.begin(), scopes.end(), Scope::cluster) == scopes.end();
+         !std::ranges::contains(scopes, Scope::cluster);
 }
 
 std::string stream_of(const AccountKey& key) { return stream_kind<Account> + key.text; }

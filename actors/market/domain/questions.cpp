@@ -15,7 +15,7 @@ tl::unexpected<AnswerFault> fault(const GivenAnswer& answer, Phrase message) {
 
 Phrase fault_of_value(const Question& question, const std::string& value) {
   using enum Question::Kind;
-  if (question.kind == choice && std::ranges::count(question.options, value) == 0)
+  if (question.kind == choice && !std::ranges::contains(question.options, value))
     return phrase("Choose one of the options for \"{0}\"", question.text);
   if ((question.kind == yes_no || question.kind == consent) && value != "yes" && value != "no")
     return phrase("Answer \"{0}\" with yes or no", question.text);
@@ -42,7 +42,7 @@ std::optional<GivenAnswer> first_missing(const Question& question,
 void keep_unasked(const Answers& earlier, const std::vector<Question>& questions,
                   Answers& answers) {
   for (const Question& question : earlier.asked) {
-    if (std::ranges::count(questions, question.id, &Question::id) > 0) continue;
+    if (std::ranges::contains(questions, question.id, &Question::id)) continue;
     answers.asked.push_back(question);
     for (const GivenAnswer& answer : earlier.given)
       if (answer.question == question.id) answers.given.push_back(answer);
@@ -89,7 +89,7 @@ tl::expected<Answers, AnswerFault> checked_answers(Answers answers, const Answer
       return fault(answer, phrase("The show does not ask this question here. Reload the page"));
     if (answer.ticket.value_or(0) >= rules.tickets)
       return fault(answer, phrase("There are answers for more tickets than the order has"));
-    const bool is_unchanged = rules.earlier && std::ranges::count(rules.earlier->given, answer) > 0;
+    const bool is_unchanged = rules.earlier && std::ranges::contains(rules.earlier->given, answer);
     if (Phrase why = answer_rules::fault_of_value(*question, answer.value);
         !why.empty() && !is_unchanged)
       return fault(answer, std::move(why));

@@ -47,8 +47,7 @@ bool counts_twelve_hours(const std::string& tag) {
 // nullopt if the message has no time, or the region has a clock with 24 hours.
 std::optional<std::string> with_twelve_hours(const Phrase& message, const std::string& tag) {
   constexpr std::string_view time_id = "{0} {1} {2} {3}, {4} ({5})";
-  if (message.bytes().find(time_id) == std::string::npos || !counts_twelve_hours(tag))
-    return std::nullopt;
+  if (!message.bytes().contains(time_id) || !counts_twelve_hours(tag)) return std::nullopt;
   return message.text([time_id](std::string_view id) {
     return id == time_id ? std::string_view{"{0} {1} {2} {3}, {6} ({5})"} : id;
   });
@@ -59,8 +58,7 @@ std::string city_of(std::string_view zone, const std::string& tag) {
   UErrorCode status = U_ZERO_ERROR;
   const std::unique_ptr<icu::TimeZoneNames> names{
       icu::TimeZoneNames::createInstance(locale_of(tag), status)};
-  if (U_FAILURE(status) || zone.find('/') == std::string_view::npos || zone.starts_with("Etc/"))
-    return {};
+  if (U_FAILURE(status) || !zone.contains('/') || zone.starts_with("Etc/")) return {};
   icu::UnicodeString city;
   return utf8(names->getExemplarLocationName(icu::UnicodeString::fromUTF8(zone), city));
 }

@@ -53,7 +53,7 @@ class Language {
  private:
   // English without a region has formats of its own.
   [[nodiscard]] bool has_local_formats() const {
-    return catalogue_ != nullptr || tag_.find('-') != std::string::npos;
+    return catalogue_ != nullptr || tag_.contains('-');
   }
   [[nodiscard]] std::string formatted(const char16_t* skeleton, TimeMs time,
                                       std::string_view zone) const;

@@ -126,8 +126,7 @@ class Run {
   template <class T, class MakeTask>
   Step<T> await_task(const char* what, const MakeTask& make_task,
                      int attempts = attempts_per_step) const {
-    return await<Answered<T>>(
-        what, [&](auto done) { make_task().start(done); }, attempts);
+    return await<Answered<T>>(what, [&](auto done) { make_task().start(done); }, attempts);
   }
 
   template <class T>
@@ -335,7 +334,7 @@ class Run {
     }
     for (Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
       if (!all_nodes_read_release_0_5()) costs.paid_out.reset();
-      if (std::count(posted_costs_.begin(), posted_costs_.end(), costs) > 0) continue;
+      if (std::ranges::contains(posted_costs_, costs)) continue;
       if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
     }
     return {};

@@ -80,7 +80,7 @@ std::string html_mail(const MailText& text, const MailDetails& details, const Br
   for (std::string line; std::getline(lines, line);) {
     if (line.empty())
       html += "</p>\n<p>";
-    else if (line.starts_with(details.public_url + '/') && line.find(' ') == std::string::npos)
+    else if (line.starts_with(details.public_url + '/') && !line.contains(' '))
       html +=
           anchor(line, label_of(line.substr(details.public_url.size()), details.language), button);
     else

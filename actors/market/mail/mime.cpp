@@ -53,9 +53,7 @@ std::string encoded_words(std::string_view text) {
 }
 
 // Text that looks like an encoded word is encoded too, so that no reader decodes it.
-bool needs_encoding(std::string_view text) {
-  return !is_ascii(text) || text.find("=?") != std::string_view::npos;
-}
+bool needs_encoding(std::string_view text) { return !is_ascii(text) || text.contains("=?"); }
 
 std::string header_text(std::string_view text) {
   return needs_encoding(text) ? encoded_words(text) : std::string{text};

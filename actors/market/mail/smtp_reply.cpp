@@ -19,8 +19,7 @@ std::string lower_case(std::string_view text) {
 }
 
 bool mentions(std::string_view text, Words words) {
-  return std::any_of(words.begin(), words.end(),
-                     [text](auto word) { return text.find(word) != std::string_view::npos; });
+  return std::any_of(words.begin(), words.end(), [text](auto word) { return text.contains(word); });
 }
 
 // One line of ASCII. A server may quote the recipient with or without the domain.
@@ -36,8 +35,7 @@ std::string masked(std::string_view reply, std::string_view recipient) {
   std::string text;
   std::istringstream words{std::string{reply}};
   for (std::string word; text.size() < MailError::reply_bytes_max && words >> word;) {
-    if (word.find('@') != std::string::npos || is_of_recipient(lower_case(word)))
-      word = "[address]";
+    if (word.contains('@') || is_of_recipient(lower_case(word))) word = "[address]";
     text += text.empty() ? word : ' ' + word;
   }
   text.resize(std::min(text.size(), MailError::reply_bytes_max));
@@ -58,7 +56,7 @@ MailError read_smtp_refusal(std::string_view command, std::string_view reply,
   const std::string status =
       text.size() > 4 ? text.substr(4, text.find(' ', 4) - 4) : std::string{};
   const auto has_status = [&status](smtp_reply::Words codes) {
-    return std::find(codes.begin(), codes.end(), status) != codes.end();
+    return std::ranges::contains(codes, status);
   };
 
   const bool is_rcpt = command == "RCPT";

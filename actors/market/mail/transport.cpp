@@ -43,7 +43,7 @@ int note_command(CURL*, curl_infotype kind, char* bytes, std::size_t size, void*
   transfer.command = line.substr(0, 4);
   transfer.refusal.clear();
   if (line.starts_with("MAIL "))
-    transfer.lacks_utf8 = transfer.needs_utf8 && line.find(" SMTPUTF8") == std::string_view::npos;
+    transfer.lacks_utf8 = transfer.needs_utf8 && !line.contains(" SMTPUTF8");
   return 0;
 }
 

@@ -29,8 +29,7 @@ int dollar_exponent(const Currency& currency) {
       {4, "idr irr lak lbp uzs vnd"},
   }};
   for (const Group& group : groups)
-    if (group.codes.find(currency.code) != std::string_view::npos)
-      return group.exponent + currency.decimals;
+    if (group.codes.contains(currency.code)) return group.exponent + currency.decimals;
   return currency.decimals;
 }
 

@@ -124,10 +124,10 @@ std::string describe(const HttpsAnswer& answer, const Json& body) {
 }
 
 bool is_deeper_than(int levels, const Json& json) {
-  return levels < 0 ||
-         (json.is_structured() && std::any_of(json.begin(), json.end(), [&](const Json& each) {
-            return is_deeper_than(levels - 1, each);
-          }));
+  return levels < 0 || (json.is_structured() &&
+                        std::any_of(
+                            json.begin(), json.end(),
+                            [&](const Json& each) { return is_deeper_than(levels - 1, each); }));
 }
 
 // Discarded, so no object, when it is no JSON or nested deeper than anything of Stripe's. The depth
@@ -211,15 +211,14 @@ bool is_about_the_card(const Error& error) {
                                                              "token_already_used",
                                                              "token_card_network_invalid"};
   const auto parameter = std::string_view{error.param}.substr(0, error.param.find('['));
-  return std::find(parameters.begin(), parameters.end(), parameter) != parameters.end() ||
-         std::find(codes.begin(), codes.end(), error.code) != codes.end();
+  return std::ranges::contains(parameters, parameter) || std::ranges::contains(codes, error.code);
 }
 
 // Says nothing about whether the request was carried out, or will be: it is asked again.
 bool is_passing(int status, const Error& error) {
   if (status < 400 || status >= 500) return true;
   static constexpr std::array<int, 5> statuses = {408, 409, 424, 425, 429};
-  if (std::find(statuses.begin(), statuses.end(), status) != statuses.end()) return true;
+  if (std::ranges::contains(statuses, status)) return true;
   return error.type == "api_error" || error.type == "api_connection_error" ||
          error.type == "rate_limit_error" || error.code == "rate_limit" ||
          error.code == "lock_timeout" || error.code == "idempotency_key_in_use" ||

@@ -17,7 +17,7 @@ bool blames_the_card(std::string_view why) {
       decline::card_declined,           decline::insufficient_funds, decline::expired_card,
       decline::incorrect_number,        decline::incorrect_cvc,      decline::processing_error,
       decline::authentication_required, decline::card_unusable};
-  return std::find(codes.begin(), codes.end(), why) != codes.end();
+  return std::ranges::contains(codes, why);
 }
 
 }  // namespace

@@ -122,7 +122,7 @@ void tell_of_purchase(MailBatch& mail, const OrderId& id, const Order::State& or
                       order.ticket.title,     order.total(), order.places()};
   if (const auto& basket = order.basket) {
     const bool buys_nothing =
-        std::ranges::count(basket->parts, BasketPart::Kind::order, &BasketPart::kind) == 0;
+        !std::ranges::contains(basket->parts, BasketPart::Kind::order, &BasketPart::kind);
     if (!buys_nothing && basket->tickets == 0) return;
     request.kind = buys_nothing ? MailKind::refund : MailKind::basket_confirmation;
     request.amount = buys_nothing ? basket->excess() : basket->sum_of(BasketPart::Kind::order);

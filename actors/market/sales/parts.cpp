@@ -100,7 +100,7 @@ Task<std::vector<OrderRow>> orders_bought_by(Invocation call, OrderId first) {
       orders.push_back({part.order, order.version, *order.state});
       for (const Contribution& each : contributions_of(*payment))
         if (each.is_committed && !each.lines.empty() &&
-            std::ranges::count(baskets, each.basket) == 0)
+            !std::ranges::contains(baskets, each.basket))
           baskets.push_back(each.basket);
     }
   }

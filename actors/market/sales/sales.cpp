@@ -67,8 +67,7 @@ Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
 std::optional<PaymentId> payment_with(const Order::State& order, const std::string& reference) {
   for (const Order::Payment& payment : order.payments) {
     const auto references = references_of(payment);
-    if (std::find(references.begin(), references.end(), reference) != references.end())
-      return payment.id;
+    if (std::ranges::contains(references, reference)) return payment.id;
   }
   return std::nullopt;
 }

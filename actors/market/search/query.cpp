@@ -28,9 +28,8 @@ Query::Query(std::string_view text) {
 bool Query::matches(std::string_view title) const { return matches_folded(folded(title)); }
 
 bool Query::matches_folded(std::string_view folded_title) const {
-  return std::all_of(words_.begin(), words_.end(), [&](const std::string& word) {
-    return folded_title.find(word) != std::string_view::npos;
-  });
+  return std::all_of(words_.begin(), words_.end(),
+                     [&](const std::string& word) { return folded_title.contains(word); });
 }
 
 }  // namespace usher::search

@@ -45,7 +45,7 @@ Instant instant(TimeMs time) { return Instant{cctz::seconds{time / 1000}}; }
 // nullopt unless the text has this suffix.
 std::optional<Instant> parse_as_utc(std::string text, const std::string& suffix) {
   constexpr std::size_t date_size = 10;
-  if (text.size() <= date_size || text.find('\0') != std::string::npos) return std::nullopt;
+  if (text.size() <= date_size || text.contains('\0')) return std::nullopt;
   if (text[date_size] == ' ') text[date_size] = 'T';
   Instant time;
   for (const char* format : {"%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%E*S"})

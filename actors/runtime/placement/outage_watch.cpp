@@ -6,7 +6,7 @@ namespace usher {
 
 std::vector<bool> OutageWatch::look(const std::vector<bool>& has_leader, DurationMs wait_ms,
                                     DurationMs steady_ms) {
-  const bool is_any_led = std::find(has_leader.begin(), has_leader.end(), true) != has_leader.end();
+  const bool is_any_led = std::ranges::contains(has_leader, true);
   leaderless_since_.resize(has_leader.size());
   std::vector<bool> is_down(has_leader.size());
   for (std::size_t shard = 0; shard < has_leader.size(); ++shard) {

@@ -136,7 +136,7 @@ bool is_on_target(const consensus::Members& members, const Replicas& target) {
   std::size_t count = 0;
   for (const Replica& replica : target) {
     if (!replica.is_there()) continue;
-    if (std::ranges::count(replica.has_vote() ? members.voters : members.learners, replica.id) == 0)
+    if (!std::ranges::contains(replica.has_vote() ? members.voters : members.learners, replica.id))
       return false;
     ++count;
   }

@@ -70,7 +70,7 @@ bool Replicator::serves(ShardNumber shard) const {
   if (is_reported_removed(shard)) return false;
   if (replicas_[options_.self - 1u].role == Role::learner)
     return group.config.members.contains(group.id);
-  return std::ranges::count(group.config.members.voters, group.id) > 0;
+  return std::ranges::contains(group.config.members.voters, group.id);
 }
 
 // ---- reports

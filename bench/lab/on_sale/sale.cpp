@@ -12,7 +12,7 @@ Sale::Sale(const Plan& plan, bool has_own_log)
   history_.has_sync_times = true;
   log_.emplace([this](const std::vector<CommitLog::Entry>& batch) {
     const Nanoseconds synced_ns = now_ns();
-    if (std::ranges::count(batch, Verdict::held, &CommitLog::Entry::verdict) > 0) ++history_.syncs;
+    if (std::ranges::contains(batch, Verdict::held, &CommitLog::Entry::verdict)) ++history_.syncs;
     for (const auto& [party, verdict] : batch) {
       if (verdict == Verdict::held) history_.outcomes[party].synced_ns = synced_ns;
       answer(party, verdict);

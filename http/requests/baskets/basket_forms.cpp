@@ -47,7 +47,7 @@ std::vector<AnId> ids_in(FormReader& form, const Field& field, std::size_t least
   std::vector<AnId> ids;
   if (list.size() <= most)
     for (const JsonValue& each : list)
-      if (const auto id = AnId::parse(each.text); id && std::ranges::count(ids, *id) == 0)
+      if (const auto id = AnId::parse(each.text); id && !std::ranges::contains(ids, *id))
         ids.push_back(*id);
   if (ids.size() < least || ids.size() != list.size())
     form.complain(field, phrase("must be a list of {0} to {1} different ids", least, most));

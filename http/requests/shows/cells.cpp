@@ -27,7 +27,7 @@ std::string_view sign_of_currency(std::string_view code) {
       {"brl", "r$"},
       {"sek nok dkk isk", "kr"}};
   for (const auto& [codes, sign] : signs)
-    if (codes.find(code) != std::string_view::npos) return sign;
+    if (codes.contains(code)) return sign;
   return code;
 }
 

@@ -33,7 +33,7 @@ class JsonTreeReader {
   bool binary(nlohmann::json::binary_t&) { return false; }
   bool key(std::string& name) {
     key_ = cut_json_text(name);
-    is_unwanted_ = !keys_.empty() && std::find(keys_.begin(), keys_.end(), name) == keys_.end();
+    is_unwanted_ = !keys_.empty() && !std::ranges::contains(keys_, name);
     return true;
   }
   bool start_object(std::size_t) { return open(Kind::object); }

@@ -59,7 +59,7 @@ std::vector<std::string> options_in(FormReader& part) {
     for (const JsonValue& node : nodes)
       if (const std::string text = read_label(node.text).value_or("");
           !text.empty() && count_code_points(text) <= Question::option_length_max &&
-          std::ranges::count(options, text) == 0)
+          !std::ranges::contains(options, text))
         options.push_back(text);
   if (options.empty() || options.size() != nodes.size())
     part.complain(field, phrase("must be 1 to {0} different texts of at most {1} characters",
@@ -197,7 +197,7 @@ void read_questions(FormReader& form, Show::Details& show) {
        form.objects({"questions", phrase("Questions")}, Question::per_show_max)) {
     FormReader part = form.part(node, offer_form::nth("questions", questions.size()));
     Question question = offer_form::question_in(part);
-    if (std::ranges::count(questions, question.id, &Question::id) > 0)
+    if (std::ranges::contains(questions, question.id, &Question::id))
       part.complain({"text", phrase("The question")}, phrase("appears twice"));
     questions.push_back(std::move(question));
   }

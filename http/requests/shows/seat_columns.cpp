@@ -70,8 +70,7 @@ std::optional<Name> name_of(const std::string& title) {
     return found == names().end() ? std::nullopt : std::optional{found->second};
   };
   std::string name = folded(title.substr(0, title.find_first_of("([")));
-  std::erase_if(name,
-                [](char c) { return std::string_view{" _-.:#"}.find(c) != std::string::npos; });
+  std::erase_if(name, [](char c) { return std::string_view{" _-.:#"}.contains(c); });
   if (const auto whole = find(title == "#" ? title : name)) return whole;
   for (const std::string_view suffix : {"number", "no", "name"})
     if (name.ends_with(suffix)) name.resize(name.size() - suffix.size());
@@ -173,7 +172,7 @@ void SeatHeader::use_mapping(const ColumnMapping& mapping) {
 }
 
 bool SeatHeader::is_used(std::size_t place) const {
-  return level_ == place || std::find(places_.begin(), places_.end(), place) != places_.end();
+  return level_ == place || std::ranges::contains(places_, place);
 }
 
 bool SeatHeader::is_complete() const { return seat_columns::has_required(places_) && !missing_; }

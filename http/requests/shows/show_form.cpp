@@ -351,7 +351,7 @@ Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Det
   Complaints complaints;
   for (std::size_t i = 0; i < list.size(); ++i) {
     auto start = read_date(list[i], model, now);
-    if (start && std::ranges::count(dates, *start) > 0)
+    if (start && std::ranges::contains(dates, *start))
       start = tl::unexpected<Phrase>{phrase("appears twice")};
     if (start)
       dates.push_back(*start);

@@ -141,7 +141,7 @@ Reply try_code(Context& context, const Request& request, const JsonValue& body, 
   const auto found = co_await typed_code(context, request, user, id, text);
   co_await found.check(context.market.now());
   const auto covered = found.voucher->terms.covered_in(*found.show);
-  if (std::ranges::count(covered, true) == 0)
+  if (!std::ranges::contains(covered, true))
     co_return problem(
         rejected_as(Rejection::invalid_code, phrase("The code applies to no ticket of this show"))
             .value());

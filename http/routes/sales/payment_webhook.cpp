@@ -39,7 +39,7 @@ Reply post_stripe_event(Context& context, const Request& request) {
   const auto verified = stripe::verify_signature(
       request.headers.find("Stripe-Signature").value_or(""), request.body, options.webhook_secrets,
       context.market.now(), options.webhook_tolerance_ms);
-  if (verified || request.body.find(stripe::probe_mark(options.auth.key)) != std::string::npos)
+  if (verified || request.body.contains(stripe::probe_mark(options.auth.key)))
     context.payment_counters.has_wrong_secret = !verified;
   if (!verified) co_return event_rejected(context, code::invalid_signature, verified.error());
   const auto hint = stripe::parse_event(request.body);

@@ -74,7 +74,7 @@ RouteTask<std::vector<DateView>> read_dates_of(Context& context, Found found, bo
   }
   const auto sold_out = co_await attempt(context.market.allocation.sold_out_among(listed));
   for (DateView& view : dates)
-    view.is_sold_out = sold_out && std::ranges::count(*sold_out, view.date.show) > 0;
+    view.is_sold_out = sold_out && std::ranges::contains(*sold_out, view.date.show);
   co_return dates;
 }
 

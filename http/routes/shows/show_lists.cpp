@@ -111,7 +111,7 @@ Reply show_list(Context& context, const Request& request, std::string_view path,
     if (row.lead.state.is_listed()) listed.push_back(row.lead.id);
   const auto sold_out = co_await context.market.allocation.sold_out_among(std::move(listed));
   const auto write_one = [&](JsonWriter& json, const ProgrammeRow& row) {
-    const bool is_sold_out = std::ranges::count(sold_out, row.lead.id) > 0;
+    const bool is_sold_out = std::ranges::contains(sold_out, row.lead.id);
     write_show(json,
                {row.lead.id, row.lead.state, nullptr, context.options.currency(),
                 context.market.now(), is_sold_out, is_for_member, nullptr, row.has_other_dates});

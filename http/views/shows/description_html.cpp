@@ -21,7 +21,7 @@ std::size_t address_length(std::string_view text) {
   if (!text.starts_with("https://") && !text.starts_with("http://") && !text.starts_with("www."))
     return 0;
   const std::string_view word = text.substr(0, text.find_first_of(" \t\r\n<>[]"));
-  const bool has_brackets = word.find('(') != std::string_view::npos;
+  const bool has_brackets = word.contains('(');
   const std::size_t length = word.find_last_not_of(has_brackets ? ".,;:!?*" : ".,;:!?*)") + 1;
   return length > std::string_view{"www."}.size() ? length : 0;
 }

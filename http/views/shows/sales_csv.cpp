@@ -38,8 +38,7 @@ std::string_view export_status(const Ticket::State& ticket, const Ticket::Hold& 
 std::string spreadsheet_text(std::string_view text) {
   std::string cell = would_be_converted(text) ? "\"'" : "\"";
   for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool may_begin_cell =
-        i == 0 || std::string_view{",;\t\r\n"}.find(text[i - 1]) != std::string_view::npos;
+    const bool may_begin_cell = i == 0 || std::string_view{",;\t\r\n"}.contains(text[i - 1]);
     if (may_begin_cell && begins_formula(text.substr(i))) cell += '\'';
     cell.append(text[i] == '"' ? 2 : 1, text[i]);
   }
@@ -124,7 +123,7 @@ void SalesCsv::learn(const OrderId& id, const Order::State& order) {
   }
   if (const auto& answers = order.answers) {
     for (const Question& question : answers->asked)
-      if (text_.empty() && std::ranges::count(questions_, question.id, &Question::id) == 0)
+      if (text_.empty() && !std::ranges::contains(questions_, question.id, &Question::id))
         questions_.push_back(question);
     for (const GivenAnswer& answer : answers->given)
       known.answers.emplace_back(

@@ -143,7 +143,7 @@ std::vector<std::size_t> ShowView::seen(bool are_extras) const {
 
 std::string ShowView::name_of(std::size_t category) const {
   const bool is_seen =
-      !show.categories[category].is_hidden || std::ranges::count(categories(), category) > 0;
+      !show.categories[category].is_hidden || std::ranges::contains(categories(), category);
   return is_seen ? show.categories[category].name : hidden_label(category);
 }
 

@@ -96,7 +96,7 @@ void MoveOracle::see_change(ShardNumber shard, const ShardConfig& next) {
     on_stage(MoveStage::added, shard, node_of(learner));
   }
   for (const ReplicaId learner : before.members.learners)
-    if (std::ranges::count(next.members.voters, learner) > 0)
+    if (std::ranges::contains(next.members.voters, learner))
       on_stage(MoveStage::promoted, shard, node_of(learner));
   for (const auto* replicas : {&before.members.voters, &before.members.learners})
     for (const ReplicaId replica : *replicas) {

@@ -74,7 +74,7 @@ Story move_seat(Shop& shop, Sale& sale) {
       co_await attempt(shop.client.call(sale.show->seller, move_buyer, sale.id, moves));
   const auto order = co_await attempt(shop.client.call(the_operator, request::read_order, sale.id));
   const auto items = order.value().state->items();
-  const bool has_moved = std::ranges::count(items, to, &LineItem::ticket) > 0;
+  const bool has_moved = std::ranges::contains(items, to, &LineItem::ticket);
   const std::string& story = shop.notes[sale.first().id];
   shop.expect(has_moved || !moved, "moves", "an acknowledged move is lost" + story);
   if (!has_moved) co_return Done{};

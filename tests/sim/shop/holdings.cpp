@@ -8,7 +8,7 @@ namespace usher::sim::shop {
 namespace {
 
 bool is_named(const std::vector<TicketId>& tickets, const Line& line) {
-  return tickets.empty() || std::count(tickets.begin(), tickets.end(), line.ticket) > 0;
+  return tickets.empty() || std::ranges::contains(tickets, line.ticket);
 }
 
 }  // namespace

@@ -121,8 +121,8 @@ std::string describe_theatres(const Shop& shop, const OrderRow& row, const Order
   if (known == shop.theatre.purchases.end() || !payment.has_charge()) return {};
   const Balances posted = balances_of(row.state, payment);
   const bool is_open = posted[LedgerAccount::owed] != 0 || posted[LedgerAccount::receivable] != 0;
-  if (!is_open && finding.find("of order " + row.id.hex()) == std::string::npos) return {};
-  const bool is_told = finding.find(known->second.patron->story) != std::string::npos;
+  if (!is_open && !finding.contains("of order " + row.id.hex())) return {};
+  const bool is_told = finding.contains(known->second.patron->story);
   return "\nThe theatre's order " + row.id.hex() +
          (known->second.is_cancelled() ? ", cancelled:" : ":") + describe_payment(payment) +
          (is_told ? "" : known->second.patron->story);
@@ -143,10 +143,9 @@ Story explain(Shop& shop, Finding& difference) {
       const Balances posted = balances_of(row.state, payment);
       const Money reversed = shop.bank.ledger.at(payment.id).reversed;
       Sale& sale = shop.books.sales.at(row.id);
-      const bool is_suspect =
-          difference.what.find("of order " + row.id.hex()) != std::string::npos ||
-          (difference.check == "parties" && posted[held] != 0) ||
-          shop.bank.paid_with_card(row.id) < sale.paid_by_hand;
+      const bool is_suspect = difference.what.contains("of order " + row.id.hex()) ||
+                              (difference.check == "parties" && posted[held] != 0) ||
+                              shop.bank.paid_with_card(row.id) < sale.paid_by_hand;
       if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment) &&
           !is_suspect && !row.state.is_unsettled(payment, ReminderName::refund))
         continue;

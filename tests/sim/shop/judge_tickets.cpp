@@ -29,7 +29,7 @@ std::string difference_of(Seat& seat, const Ticket::State& ticket) {
   if (sale->order != last.id) return "belongs to order " + sale->order.hex();
   if (sale->holder.value_or(last.buyer) != seat.holder) return "has another holder";
   if (ticket.admission.has_value() != seat.is_used) return "differs in its admission";
-  if (seat.codes.back() == CodeId{} && std::count(seat.codes.begin(), seat.codes.end(), code) == 0)
+  if (seat.codes.back() == CodeId{} && !std::ranges::contains(seat.codes, code))
     seat.codes.back() = *code;
   return code == seat.codes.back() ? "" : "has another code";
 }

@@ -124,9 +124,7 @@ std::string verify_with_repeated_admissions() {
       });
 }
 
-bool mentions(const std::string& text, const char* part) {
-  return text.find(part) != std::string::npos;
-}
+bool mentions(const std::string& text, const char* part) { return text.contains(part); }
 
 // A run may end with every show cancelled, and then `verify` has no seats to count.
 bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& change) {

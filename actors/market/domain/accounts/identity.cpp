@@ -16,7 +16,7 @@ std::optional<ShopFileId> ShopIdentity::State::file(ShopPart part) const {
 }
 
 bool ShopIdentity::State::has_operator(const UserId& user) const {
-  return operators && std::ranges::count(*operators, user) > 0;
+  return operators && std::ranges::contains(*operators, user);
 }
 
 ShopIdentity::Decision ShopIdentity::decide(const State* state, const Command& command, TimeMs) {

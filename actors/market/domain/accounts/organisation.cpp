@@ -144,14 +144,14 @@ Org::Decision handle(const Org::State& org, const Org::Remove& remove, TimeMs no
 
 Org::Decision handle(const Org::State& org, const Org::AddKey& add, TimeMs now) {
   if (const auto why = why_not_managed(org, add.key.by)) return reject(*why);
-  if (std::ranges::count(org.keys, add.key.id, &Org::ApiKey::id) > 0) return unchanged();
+  if (std::ranges::contains(org.keys, add.key.id, &Org::ApiKey::id)) return unchanged();
   if (org.keys.size() >= Org::keys_max) return reject(Rejection::organisation_limit);
   return Change{org, now}.record(Org::KeyAdded{add.key}).finish();
 }
 
 Org::Decision handle(const Org::State& org, const Org::RevokeKey& revoke, TimeMs now) {
   if (const auto why = why_not_managed(org, revoke.by)) return reject(*why);
-  if (std::ranges::count(org.keys, revoke.id, &Org::ApiKey::id) == 0)
+  if (!std::ranges::contains(org.keys, revoke.id, &Org::ApiKey::id))
     return reject(Rejection::not_found);
   return Change{org, now}.record(Org::KeyRevoked{revoke.id}).finish();
 }

@@ -40,7 +40,7 @@ struct Contribution {
   bool operator==(const Contribution&) const = default;
 
   [[nodiscard]] bool names(const TicketId& line) const {
-    return std::find(lines.begin(), lines.end(), line) != lines.end();
+    return std::ranges::contains(lines, line);
   }
 };
 

@@ -91,7 +91,7 @@ Phrase why_not_moved(const OrderId& id, const Order::State& order, const TicketI
   if (restriction_of(order, ticket_id))
     return phrase("is being refunded or exchanged, or its payment is disputed");
   const auto stranded = stranded_tickets(order);
-  if (std::ranges::count(stranded, ticket_id, &Handback::ticket) > 0)
+  if (std::ranges::contains(stranded, ticket_id, &Handback::ticket))
     return phrase("belongs to a closed account");
   return {};
 }

@@ -35,7 +35,7 @@ Order::Decision decide_records(const Order::State& order, const Order::MoveSeats
 }
 
 Order::Decision decide_records(const Order::State& order, const Order::SendMessage& send, TimeMs) {
-  if (order.messages && std::ranges::count(*order.messages, send.message) > 0)
+  if (order.messages && std::ranges::contains(*order.messages, send.message))
     return record_rules::recording({});
   return record_rules::recording({Order::MessageSent{order.buyer, send.message}});
 }

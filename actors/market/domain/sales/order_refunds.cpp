@@ -23,7 +23,7 @@ std::int64_t sum_in(const std::vector<Record>& records, typename Record::Status 
 }
 
 bool names_ticket(const std::vector<TicketId>& tickets, const TicketId& ticket) {
-  return std::find(tickets.begin(), tickets.end(), ticket) != tickets.end();
+  return std::ranges::contains(tickets, ticket);
 }
 
 std::int64_t returned_of(const Order::Payment& payment) {

@@ -104,7 +104,7 @@ struct Refund {
   // The gateway created it, and the money came back to the shop.
   [[nodiscard]] bool has_bounced() const { return status == Status::failed && !reference.empty(); }
   [[nodiscard]] bool names(const TicketId& ticket) const {
-    return std::find(tickets.begin(), tickets.end(), ticket) != tickets.end();
+    return std::ranges::contains(tickets, ticket);
   }
 };
 

@@ -325,7 +325,7 @@ bool is_passed_on(const Order::State& order, const TicketId& ticket) {
 bool is_forfeited(const Order::State& order, const TicketId& ticket) {
   const Order::Payment* payment = order.captured_payment();
   return payment && payment->books && payment->books->forfeited &&
-         std::ranges::count(*payment->books->forfeited, ticket) > 0;
+         std::ranges::contains(*payment->books->forfeited, ticket);
 }
 
 bool is_promised(const Order::Payment& payment, const TicketId& ticket) {

@@ -19,7 +19,7 @@ Production::Decision recording(Events events) {
 
 std::vector<Production::Date> new_dates(const State& state, std::vector<Production::Date> dates) {
   std::erase_if(dates, [&](const Production::Date& date) {
-    return std::ranges::count(state.dates, date.show, &Production::Date::show) > 0;
+    return std::ranges::contains(state.dates, date.show, &Production::Date::show);
   });
   return dates;
 }

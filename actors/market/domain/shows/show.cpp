@@ -301,8 +301,7 @@ Outcome handle(const Show::State& show, const Show::MarkSeats& wanted, TimeMs) {
 
 Outcome handle(const Show::State& show, const Show::Announce& announce, TimeMs now) {
   if (!may(announce.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
-  if (show.messages &&
-      std::ranges::count(*show.messages, announce.message.id, &ShowMessage::id) > 0)
+  if (show.messages && std::ranges::contains(*show.messages, announce.message.id, &ShowMessage::id))
     return Events{};
   if (!show.is_listed())
     return invalid(phrase("A draft or a cancelled show has no holders to write to"));

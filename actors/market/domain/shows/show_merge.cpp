@@ -50,8 +50,8 @@ std::vector<Show::Category> merged_categories(const Show::State& show, const Sho
   for (C own : show.categories) {
     const auto found = index.find(own.name);
     const C* next = found ? numbered(after, before.numbers[*found]) : nullptr;
-    const bool has_seats = keeps_plan && std::ranges::count(show.plan.groups, own.name,
-                                                            &Show::SeatGroup::category) > 0;
+    const bool has_seats =
+        keeps_plan && std::ranges::contains(show.plan.groups, own.name, &Show::SeatGroup::category);
     if (found && !next && !show.was_published && !has_seats) continue;
     own.shares = renamed(own.shares, renames);
     if (next) {

@@ -46,7 +46,7 @@ Voucher::Decision handle(const State& voucher, const Voucher::AddSibling& add, T
 }
 
 bool has_reserved(const State& voucher, const OrderId& order) {
-  return std::ranges::count(voucher.reservations, order, &Reservation::order) > 0;
+  return std::ranges::contains(voucher.reservations, order, &Reservation::order);
 }
 
 bool has_room_for(const State& voucher, const OrderId& order) {  // V1
@@ -133,7 +133,7 @@ Phrase Voucher::Terms::why_not_valid(TimeMs now) const {
 }
 
 bool Voucher::State::has_sibling(const Scope& scope) const {
-  return siblings && std::ranges::count(*siblings, scope) > 0;
+  return siblings && std::ranges::contains(*siblings, scope);
 }
 
 std::size_t Voucher::State::reserved() const { return reservations.size() + omitted - repeats; }

@@ -466,7 +466,7 @@ const Ticket::Scan* Ticket::State::admission_on(const std::optional<Period>& day
 
 bool Ticket::State::was_admitted_by(const ScanId& scan) const {
   return (admission && admission->id == scan) ||
-         (earlier_admissions && std::ranges::count(*earlier_admissions, scan, &Scan::id) > 0);
+         (earlier_admissions && std::ranges::contains(*earlier_admissions, scan, &Scan::id));
 }
 
 const Ticket::EntryTimes* Ticket::State::find_own(const std::vector<EntryTimes>& times) const {

@@ -88,8 +88,7 @@ bool LivenessCheck::follows_expiry(const LeaseId& lease) const {
 
 void LivenessCheck::note_acknowledged(const LeaseId& lease) {
   // Nobody knows which of the streams that share a lease has answered.
-  if (std::find(shared_.begin(), shared_.end(), lease) == shared_.end())
-    remember(acknowledged_, lease);
+  if (!std::ranges::contains(shared_, lease)) remember(acknowledged_, lease);
 }
 
 void LivenessCheck::note_request(const WaitingMember& member) {
@@ -101,7 +100,7 @@ LivenessCheck::Health LivenessCheck::health_of(const WaitingMember& member) cons
     return member.since > idle_since_ ? Health::responsive : Health::unknown;
   const auto& given = std::get<Delivery::Next>(member.ask.command).given;
   const auto has_oldest_in = [&given](const std::deque<LeaseId>& leases) {
-    return !given.empty() && std::find(leases.begin(), leases.end(), given.front()) != leases.end();
+    return !given.empty() && std::ranges::contains(leases, given.front());
   };
   if (has_oldest_in(acknowledged_)) return Health::responsive;
   return has_oldest_in(expired_) ? Health::unresponsive : Health::unknown;

@@ -29,7 +29,7 @@ std::vector<std::string> words_of(std::string_view text) {
 bool has_all_parts(const std::string& text, const std::string& wanted) {
   std::istringstream parts{wanted};
   for (std::string part; parts >> part;)
-    if (text.find(trimmed(part, ",")) == std::string::npos) return false;
+    if (!text.contains(trimmed(part, ","))) return false;
   return true;
 }
 
@@ -67,8 +67,7 @@ std::set<OrderId> ContactIndex::find(const ContactSearch& search) const {
     const auto first = known.lower_bound({longest, OrderId{}});
     if (search.is_address) {
       for (auto each = first; each != known.end() && each->first == longest; ++each)
-        if ((' ' + orders_.at(each->second).text).find(local_part) != std::string::npos)
-          found.insert(each->second);
+        if ((' ' + orders_.at(each->second).text).contains(local_part)) found.insert(each->second);
       return;
     }
     auto each = known.lower_bound({longest + '\xff', OrderId{}});  // no text has this byte

@@ -50,7 +50,7 @@ Answered<std::vector<TicketId>> ClearingBatch::offered_tickets(const Surrendered
   std::vector<TicketId> tickets;
   for (const OrderedSeat& seat : paid->show.value().tickets()) {
     if (given.tickets.empty() ? paid->find_return(seat.ticket) != nullptr
-                              : std::ranges::count(given.tickets, seat.ticket) == 0)
+                              : !std::ranges::contains(given.tickets, seat.ticket))
       continue;
     const TicketState held = ticket(seat.ticket);
     Phrase why = why_not_moved(given.order, *paid, seat.ticket, *held);

@@ -180,10 +180,9 @@ enum class Side { left, middle, right };
 
 Side side_named(const std::string& section) {
   std::string words = ' ' + folded(section) + ' ';
-  std::ranges::replace_if(
-      words, [](char c) { return std::string_view{"(),-/"}.find(c) != std::string::npos; }, ' ');
+  std::ranges::replace_if(words, [](char c) { return std::string_view{"(),-/"}.contains(c); }, ' ');
   const auto has = [&](std::initializer_list<std::string_view> names) {
-    return std::ranges::any_of(names, [&](auto name) { return words.find(name) != words.npos; });
+    return std::ranges::any_of(names, [&](auto name) { return words.contains(name); });
   };
   const bool is_left = has({" left ", " links ", " linke ", " linker ", " gauche "});
   const bool is_right = has({" right ", " rechts ", " rechte ", " rechter ", " droite "});

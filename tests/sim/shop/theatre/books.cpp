@@ -7,7 +7,7 @@ namespace usher::sim::shop::theatre {
 
 const Purchase* Purchase::paying_basket() const {
   for (const Purchase* basket : baskets)
-    if (basket->has_own_payment && std::ranges::count(basket->orders, this) > 0) return basket;
+    if (basket->has_own_payment && std::ranges::contains(basket->orders, this)) return basket;
   return nullptr;
 }
 
@@ -20,7 +20,7 @@ const Source* Purchase::exchange_of(const Place& place) const {
   for (const Purchase* basket : baskets)
     for (const Source& source : basket->sources)
       if (basket->has_own_payment && source.from == this &&
-          std::ranges::count(source.tickets, place.ticket) > 0)
+          std::ranges::contains(source.tickets, place.ticket))
         return &source;
   return nullptr;
 }
@@ -31,7 +31,7 @@ std::vector<Purchase*> Purchase::bought() const {
     for (const Purchase* basket : all[i]->baskets) {
       if (!all[i]->night || !basket->has_own_payment) continue;
       for (Purchase* order : basket->orders)
-        if (std::ranges::count(all, order) == 0) all.push_back(order);
+        if (!std::ranges::contains(all, order)) all.push_back(order);
     }
   return all;
 }
@@ -55,7 +55,7 @@ std::vector<const Purchase*> Purchase::origins() const {
 }
 
 bool Theatre::has_person(const UserId& user) const {
-  return user == seller || std::ranges::count(patrons, user, &Patron::id) > 0;
+  return user == seller || std::ranges::contains(patrons, user, &Patron::id);
 }
 
 Returned Theatre::returned(const Purchase& purchase) const {

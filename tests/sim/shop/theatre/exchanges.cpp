@@ -17,7 +17,7 @@ Source source_of(Purchase& old, const WantedSurrender& wanted, Cents fee) {
   Source source{&old, 0, {}, wanted.waives_fee ? 0 : fee};
   for (const Place& place : old.places) {
     if (wanted.tickets.empty() ? place.is_refunded || old.exchange_of(place)
-                               : std::ranges::count(wanted.tickets, place.ticket) == 0)
+                               : !std::ranges::contains(wanted.tickets, place.ticket))
       continue;
     source.tickets.push_back(place.ticket);
     source.amount += place.price - source.fee;
@@ -87,7 +87,7 @@ Story forget_omitted_nights(Shop& shop, Purchase& basket) {
   const auto& parts = opened->state->basket.value().parts;
   std::erase_if(basket.sources, [&](const Source& source) {
     return source.from->is_cancelled() &&
-           std::ranges::count(parts, source.from->id, &BasketPart::order) == 0;
+           !std::ranges::contains(parts, source.from->id, &BasketPart::order);
   });
   co_return Done{};
 }

@@ -116,7 +116,7 @@ void judge_source(Shop& shop, const Purchase& basket, const Source& source) {
   for (const Place& place : from.places) {
     const bool is_gone =
         place.is_used || place.is_refunded || (place.resale && place.resale->is_paid());
-    if (std::ranges::count(source.tickets, place.ticket) > 0)
+    if (std::ranges::contains(source.tickets, place.ticket))
       expect(shop, !is_gone && from.exchange_of(place) == &source, "exchanges", basket,
              "took a ticket that was used or gone");
   }
@@ -140,7 +140,7 @@ void add_gift_cards(Shop& shop, Bill& bill) {
     Purchase* card = shop.dice.any_of(cards);
     const Cents most =
         std::min(shop.theatre.balance(*card), left_to_pay(bill) - (is_season ? 1 : 0));
-    if (most <= 0 || std::ranges::count(bill.sources, card, &Source::from) > 0) continue;
+    if (most <= 0 || std::ranges::contains(bill.sources, card, &Source::from)) continue;
     bill.sources.push_back({card, shop.dice.one_in(3) ? most : shop.dice.between(1, most)});
   }
 }
