@@ -443,7 +443,7 @@ void HttpClients::judge_account(const Call& call, const HttpResponse& response) 
   }
   if (!account) return report("P2", call.title + " is signed up before it is durable");
   if (!call.session) {
-    if (account->user.text != response.json().at("id"))
+    if (response.json().at("id") != account->user.text)
       return report("P5", call.title + " belongs to somebody else");
     const auto set = response.header("Set-Cookie");
     const auto cookie = set.substr(0, set.find(';'));
@@ -492,9 +492,9 @@ void HttpClients::judge_ticket(const Call& call, const HttpResponse& response, b
   if (!state)
     return report("P2", what + " is answered with version " + std::to_string(version) +
                             ", which is not durable");
-  if (state->listing.title != body.at("title") ||
+  if (body.at("title") != state->listing.title ||
       same_price(state->listing.price) != price_of(body) ||
-      state->listing.owner.text != body.at("userId") ||
+      body.at("userId") != state->listing.owner.text ||
       state->hold.has_value() != body.contains("orderId"))
     return report("P6", what + " shows what version " + std::to_string(version) + " is not");
   if (response.header("ETag") != '"' + std::to_string(version - 1) + '"')
@@ -526,7 +526,7 @@ void HttpClients::judge_order(const Call& call, const HttpResponse& response) {
   if (!state) return report("P2", what + " is answered before it is durable");
   if (state->buyer.text != name(call.user) || body.at("userId") != name(call.user))
     return report("P5", what + " shows somebody else's order");
-  if (state->ticket.id.hex() != body.at("ticket").at("id"))
+  if (body.at("ticket").at("id") != state->ticket.id.hex())
     return report("P6", what + " shows another ticket");
   if (version < call.at_least)
     return report("reads", what + " is older than what was shown before");
