@@ -22,11 +22,19 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   add_link_options(--gcc-install-dir=${gcc_installation})
 endif()
 
-# usher_install_gcc_runtime(PROGRAM): installs GCC's shared libraries to lib/usher, where PROGRAM and
-# the Debian libraries that it loads then find them.
-function(usher_install_gcc_runtime program)
-  set_target_properties(${program} PROPERTIES INSTALL_RPATH $ORIGIN/../lib/usher
-                                              INSTALL_REMOVE_ENVIRONMENT_RPATH ON)
+# usher_install_with_gcc_runtime(PROGRAM): installs PROGRAM, and GCC's shared libraries to lib/usher,
+# where PROGRAM and the Debian libraries that it loads then find them.
+function(usher_install_with_gcc_runtime program)
+  # If CMake rewrote the search path itself, it would pad the built program's path with empty entries,
+  # which stand for the working directory.
+  set(installed $ORIGIN/../lib/usher)
+  set_target_properties(${program} PROPERTIES BUILD_WITH_INSTALL_RPATH ON
+                                              INSTALL_RPATH "${installed};${gcc_libraries}")
+  install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  install(CODE "
+    cmake_path(APPEND CMAKE_INSTALL_PREFIX \"${CMAKE_INSTALL_BINDIR}\" ${program} OUTPUT_VARIABLE file)
+    file(RPATH_SET FILE \"\$ENV{DESTDIR}\${file}\" NEW_RPATH [[${installed}]])")
+
   set(stripped ${PROJECT_BINARY_DIR}/gcc-runtime)
   file(MAKE_DIRECTORY ${stripped})
   foreach(name IN ITEMS libstdc++.so.6 libgcc_s.so.1)

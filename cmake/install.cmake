@@ -3,8 +3,7 @@
 include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # or `cpack` would build every test first
 
-usher_install_gcc_runtime(usher)
-install(TARGETS usher RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+usher_install_with_gcc_runtime(usher)
 if(TARGET usher_raft)  # where the program looks for it, for a node with peers
   get_target_property(raft_library usher_raft USHER_LIBRARY)
   install(FILES ${raft_library} DESTINATION lib/usher)
