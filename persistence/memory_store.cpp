@@ -247,6 +247,7 @@ std::uint64_t MemoryDisk::begin_incarnation() {
   const std::lock_guard lock{mutex_};
   if (undecided_) log(*std::exchange(undecided_, std::nullopt));
   std::vector<std::string> records;
+  records.reserve(log_.size());
   for (const auto& [number, record] : log_) records.push_back(record);
   const RedoNumber applied = log_.empty() ? batches_written_ : log_.begin()->first - 1;
   auto start = plan_start(

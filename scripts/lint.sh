@@ -16,6 +16,10 @@ older_files() {  # PATTERN...: those that lint_new does not check
   source_files "$@" | grep -vxF -e "$new"
 }
 
+# These checks are newer than the files of `lint --core`, so only new files must pass them.
+readonly checks_newer_than_core=-bugprone-empty-catch,-bugprone-optional-value-conversion,\
+-bugprone-std-namespace-modification,-bugprone-unused-local-non-trivial-variable
+
 # The older files that `lint --core` gives to clang-tidy: the domain rules and the code that decides what is
 # stored. Each folder is one translation unit, because most of the time goes to headers. The name
 # UnifiedSource makes the analyzer look into the included files.
@@ -84,7 +88,7 @@ lint() {
     --core)
       mapfile -t files < <(core_lint_files)
       # A tenth of the analyzer's usual depth takes a quarter of the time.
-      how=(-- -std=c++23 -I"$PWD" -Xclang -analyzer-config -Xclang max-nodes=20000)
+      how=("--checks=$checks_newer_than_core" -- -std=c++23 -I"$PWD" -Xclang -analyzer-config -Xclang max-nodes=20000)
       ;;
     "")
       lint_new

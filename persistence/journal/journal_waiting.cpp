@@ -84,6 +84,7 @@ RedoNumber Journal::Waiting::forget_done() {
 
 std::vector<LoggedPromise> Journal::Waiting::take_promised() {
   std::vector<LoggedPromise> taken;
+  taken.reserve(promised.size());
   for (const ShardNumber shard : promised) taken.push_back(promises[shard]);
   promised.clear();
   return taken;

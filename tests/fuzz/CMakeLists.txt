@@ -58,6 +58,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
                         dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_zxcvbn
                         Threads::Threads ${CMAKE_DL_LIBS})
+  # Debian's asio does not detect that Clang has standard coroutines.
+  target_compile_definitions(usher_fuzzed PUBLIC ASIO_HAS_CO_AWAIT=1 ASIO_HAS_STD_COROUTINE=1)
   add_library(usher_fuzz_entry OBJECT libfuzzer_entry.cpp)
   target_link_libraries(usher_fuzz_entry PUBLIC usher_fuzzed)
   add_custom_target(fuzzers)
