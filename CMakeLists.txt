@@ -41,6 +41,9 @@ include(cmake/layers.cmake)
 add_library(usher_flags INTERFACE)
 target_include_directories(usher_flags INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_compile_features(usher_flags INTERFACE cxx_std_23)
+# A GCC that was built for an old C library, as conda-forge's is, times condition variables by the time
+# of day. Setting the clock back would then stall every thread that waits with a timeout.
+target_compile_definitions(usher_flags INTERFACE _GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   target_compile_options(usher_flags INTERFACE
                          "$<BUILD_INTERFACE:-Wall;-Wextra;-Wshadow;-Wconversion>")
