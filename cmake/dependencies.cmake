@@ -25,6 +25,9 @@ find_library(JEMALLOC jemalloc REQUIRED)
 
 usher_dependency(dep_expected)  # libexpected-dev: header only, in /usr/include
 usher_dependency(dep_caf ${CAF_CORE} Threads::Threads)
+# CAF dereferences a null pointer to an empty tuple when it spawns a function without arguments.
+# libstdc++ would abort on that in code that is not optimised.
+target_compile_definitions(dep_caf INTERFACE _GLIBCXX_NO_ASSERTIONS)
 usher_dependency(dep_caf_io ${CAF_IO} dep_caf)
 # As an archive: its calls of itself need no table then, and a reservation less CPU.
 usher_dependency(dep_rocksdb ${ROCKSDB} snappy lz4 zstd bz2 z Threads::Threads)
