@@ -3,8 +3,8 @@
 # the PATH, or else installs conda-forge's to build/toolchain.
 
 readonly gcc_version=16 cmake_version=4.4 node_version=26
-readonly toolchain=$PWD/build/toolchain
-PATH=$toolchain/bin:$PATH
+toolchain=$(realpath -m build/toolchain)
+[[ :$PATH: = *":$toolchain/bin:"* ]] || PATH=$toolchain/bin:$PATH
 
 has_version() {  # MINIMUM COMMAND...: compares the first number that the command prints
   local found
@@ -26,7 +26,7 @@ install_tool() {  # TITLE PACKAGE VERSION [PROGRAM...]
     "$2=$3" >&2 || return 1
   mkdir -p "$toolchain/bin"
   for program in "${@:4}"; do ln -sf "../$2/bin/$program" "$toolchain/bin/"; done
-  hash -r
+  PATH=$toolchain/bin:$PATH
 }
 
 # conda-forge's GCC has its own C library. The wrappers make it use Debian's headers and libraries.
@@ -38,7 +38,7 @@ install_gcc() {
   for program in cc gcc c++ g++; do
     cat >"$toolchain/bin/$program" <<WRAPPER
 #!/bin/sh
-exec "$toolchain/$package/bin/$machine-conda-linux-gnu-$program" --sysroot=/ \\
+exec "\${0%/*}/../$package/bin/$machine-conda-linux-gnu-$program" --sysroot=/ \\
   -B/usr/lib/$machine-linux-gnu -idirafter /usr/include/$machine-linux-gnu "\$@"
 WRAPPER
     chmod +x "$toolchain/bin/$program"

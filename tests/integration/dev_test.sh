@@ -70,7 +70,8 @@ cp -r "$repository"/{dev,scripts} "$folder/new/usher"
 [[ -d $folder/links/build && ! -d $folder/build ]] || fail "it cleans where the link is"
 [[ -d $folder/old/usher/build && ! -d $folder/new/usher/build ]] || fail "it cleans what is not its own"
 for builder in cmake npm; do  # it is built already
-  printf '#!/bin/sh\nenv >%q\n' "$folder/environment" >"$folder/bin/$builder"
+  printf '#!/bin/sh\necho %q\nenv >%q\n' "$("$builder" --version | head -n 1)" "$folder/environment" \
+    >"$folder/bin/$builder"
   chmod +x "$folder/bin/$builder"
 done
 cd "$folder"

@@ -11,7 +11,8 @@ class Toolchain(Sandbox):
     def setUp(self):
         super().setUp()
         (self.folder / "bin").mkdir()
-        for name in ["bash", "cat", "chmod", "grep", "ln", "mkdir", "rm", "sort", "uname"]:
+        for name in ["bash", "cat", "chmod", "grep", "ln", "mkdir", "realpath", "rm", "sort",
+                     "uname"]:
             (self.folder / "bin" / name).symlink_to(shutil.which(name))
         for name, version in RECENT.items():
             self.program(name, f"echo {version}")
