@@ -34,7 +34,9 @@ if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
 endif()
 
-include(cmake/gcc_runtime.cmake)
+if(PROJECT_IS_TOP_LEVEL)
+  include(cmake/gcc_runtime.cmake)
+endif()
 include(cmake/unity.cmake)
 include(cmake/layers.cmake)
 

@@ -88,7 +88,8 @@ lint() {
     --core)
       mapfile -t files < <(core_lint_files)
       # A tenth of the analyzer's usual depth takes a quarter of the time.
-      how=("--checks=$checks_newer_than_core" -- -std=c++23 -I"$PWD" -Xclang -analyzer-config -Xclang max-nodes=20000)
+      how=("--checks=$checks_newer_than_core" -- -std=c++23 -I"$PWD"
+        -Xclang -analyzer-config -Xclang max-nodes=20000)
       ;;
     "")
       lint_new
