@@ -116,8 +116,8 @@ class Installed(Project):
 
     def test_the_program_loads_the_installed_cpp_library_and_nothing_from_the_build(self):
         program = self.prefix / "bin/usher"
-        self.assertEqual(re.findall(r"\(R(?:UN)?PATH\).*\[(.*)]", self.call("readelf", "-d", program)),
-                         ["$ORIGIN/../lib/usher"])
+        search_paths = re.findall(r"\(R(?:UN)?PATH\).*\[(.*)]", self.call("readelf", "-d", program))
+        self.assertEqual(search_paths, ["$ORIGIN/../lib/usher"])
         loaded = dict(re.findall(r"(\S+) => (\S+)", self.call("ldd", program)))
         for name in ["libstdc++.so.6", "libgcc_s.so.1"]:
             self.assertTrue((self.prefix / "lib/usher" / name).samefile(loaded[name]), name)

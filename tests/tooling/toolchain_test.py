@@ -21,8 +21,9 @@ class Toolchain(Sandbox):
         self.write(f"bin/{name}", f"#!/bin/sh\n{script}\n").chmod(0o755)
 
     def dev(self, command, status=0):
-        return self.call("bash", "-euc", f'source "$0/common.sh"; source "$0/toolchain.sh"; {command}',
-                         SOURCE / "scripts", env={"PATH": f"{self.folder}/bin"}, status=status)
+        script = f'source "$0/common.sh"; source "$0/toolchain.sh"; {command}'
+        return self.call("bash", "-euc", script, SOURCE / "scripts",
+                         env={"PATH": f"{self.folder}/bin"}, status=status)
 
     def test_recent_programs_on_the_path_are_used(self):
         self.assertEqual(self.dev("need_compiler; need_node"), "")
