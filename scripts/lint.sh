@@ -88,7 +88,7 @@ lint() {
     --core)
       mapfile -t files < <(core_lint_files)
       # A tenth of the analyzer's usual depth takes a quarter of the time.
-      how=("--checks=$checks_newer_than_core" -- -std=c++23 -I"$PWD"
+      how=("--checks=$checks_newer_than_core" -- -I"$PWD"
         -Xclang -analyzer-config -Xclang max-nodes=20000)
       ;;
     "")
@@ -100,8 +100,7 @@ lint() {
   [ "${1:-}" = --core ] || configure dev
   say "running clang-tidy on ${#files[@]} files"
   # Standard error counts the warnings in third-party headers; ours go to standard output.
-  printf '%s\0' "${files[@]}" | xargs -0 -P "$jobs" -I {} clang-tidy-22 --quiet {} \
-    "--extra-arg=--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")" "${how[@]}" \
+  printf '%s\0' "${files[@]}" | xargs -0 -P "$jobs" -I {} python3 -B scripts/lint/clang_tidy.py {} "${how[@]}" \
     2> >(grep -v -e 'warnings\? generated' -e 'warnings and' >&2)
   if [ $# = 0 ]; then (cd web && npm run lint:api); fi
 }

@@ -1,10 +1,14 @@
-"""Runs clang-tidy on many files as one translation unit: most of its time goes to headers."""
+"""Runs clang-tidy on many files as one translation unit: most of its time goes to headers.
+
+As a script, it passes its arguments to the project's version of clang-tidy.
+"""
 import json
 import os
 import re
 import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections import defaultdict
 from functools import cache
@@ -55,6 +59,12 @@ def with_includes(file: Path) -> set[Path]:
     return found
 
 
+def language_flags() -> list[str]:
+    """The project's standard, and the location of its GCC's standard library."""
+    libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+    return ["-std=c++23", f"--gcc-install-dir={Path(libgcc).parent}"]
+
+
 @cache
 def flags() -> list[str]:
     """The macros and include folders of all targets together, since a unit spans targets."""
@@ -63,9 +73,7 @@ def flags() -> list[str]:
         for word in shlex.split(entry["command"].replace(" -isystem ", " -isystem")):
             if word.startswith(("-D", "-I", "-isystem")):
                 found[word.partition("=")[0]] = word
-    libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
-    return ["-std=c++23", f"--gcc-install-dir={Path(libgcc).parent}", *found.values(),
-            *ANALYZER_DEPTH]
+    return [*language_flags(), *found.values(), *ANALYZER_DEPTH]
 
 
 def run(files: list[Path], *options: str) -> str:
@@ -98,3 +106,8 @@ def check(files: list[Path], *options: str) -> str:
         apart = files[:len(files) // 2]
     others = [file for file in files if file not in apart]
     return check(apart, *options) + check(others, *options)
+
+
+if __name__ == "__main__":
+    extra = [f"--extra-arg={flag}" for flag in language_flags()]
+    os.execvp(PROGRAM, [PROGRAM, "--quiet", *extra, *sys.argv[1:]])
