@@ -35,11 +35,12 @@ function(usher_install_with_gcc_runtime program)
     cmake_path(APPEND CMAKE_INSTALL_PREFIX \"${CMAKE_INSTALL_BINDIR}\" ${program} OUTPUT_VARIABLE file)
     file(RPATH_SET FILE \"\$ENV{DESTDIR}\${file}\" NEW_RPATH [[${installed}]])")
 
-  set(stripped ${PROJECT_BINARY_DIR}/gcc-runtime)
-  file(MAKE_DIRECTORY ${stripped})
   foreach(name IN ITEMS libstdc++.so.6 libgcc_s.so.1)
-    execute_process(COMMAND ${CMAKE_STRIP} --strip-unneeded -o ${stripped}/${name} ${gcc_libraries}/${name}
-                    COMMAND_ERROR_IS_FATAL ANY)
-    install(FILES ${stripped}/${name} DESTINATION lib/usher)
+    file(REAL_PATH ${gcc_libraries}/${name} library)
+    install(FILES ${library} DESTINATION lib/usher RENAME ${name})
+    install(CODE "
+      execute_process(COMMAND \"${CMAKE_STRIP}\" --strip-unneeded
+                              \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/lib/usher/${name}\"
+                      COMMAND_ERROR_IS_FATAL ANY)")
   endforeach()
 endfunction()
