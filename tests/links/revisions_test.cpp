@@ -19,8 +19,6 @@ namespace {
 constexpr ShardNumber shard_count = 12;
 constexpr std::uint64_t mebibyte = 1 << 20;
 
-bool mentions(const std::string& text, const char* part) { return text.contains(part); }
-
 // Every shard has one record of 1 MiB.
 struct Running {
   // One node for each letter, which names its zone; "-" is none.
@@ -111,9 +109,9 @@ TEST_CASE("a zone's learner becomes a voter at three replicas, and a learner aga
 }
 
 TEST_CASE("changes that would break the zone rule are refused") {
-  CHECK(mentions(Running{"aaaabc"}.replicate(5), "loss of one zone"));
+  CHECK(Running{"aaaabc"}.replicate(5).contains("loss of one zone"));
   CHECK(Running{"aaabbc"}.replicate(5) == "");
-  CHECK(mentions(Running{"abc"}.add(), "cluster.zone"));
+  CHECK(Running{"abc"}.add().contains("cluster.zone"));
 }
 
 TEST_CASE("a forgotten zone is kept, and a changed one waits for disk space") {
@@ -132,22 +130,22 @@ TEST_CASE("a node must have room for its new replicas, a quarter more, and its r
   Running three{"---"};
   three.newcomer.reserve_bytes = mebibyte;
   three.newcomer.free_bytes = 9 * mebibyte * 5 / 4 + mebibyte - 1;
-  CHECK(mentions(three.add(), "node 4 has too little disk space"));
+  CHECK(three.add().contains("node 4 has too little disk space"));
   ++three.newcomer.free_bytes;
   CHECK(three.add() == "");
 
   Running four{"----"};
   four.facts.reports[2]->free_bytes = mebibyte;
   for (const What what : {What::drain, What::remove, What::replicate})
-    CHECK(mentions(four.change({what, 4}), "node 2 has too little disk space"));
+    CHECK(four.change({what, 4}).contains("node 2 has too little disk space"));
   CHECK(four.change({What::drain, 2}) == "");
 }
 
 TEST_CASE("while a node is down, repairs go ahead and optional moves are refused") {
   Running four{"----"};
   four.facts.connected.reset(3);
-  CHECK(mentions(four.change({What::drain, 2}), "node 3 is not connected"));
-  CHECK(mentions(four.replicate(5), "endanger the quorum"));
+  CHECK(four.change({What::drain, 2}).contains("node 3 is not connected"));
+  CHECK(four.replicate(5).contains("endanger the quorum"));
   CHECK(four.change({What::remove, 3}) == "");
 }
 
@@ -155,7 +153,7 @@ TEST_CASE("a dead node cannot be removed while a shard needs it for its quorum")
   Running six{"------"};
   const auto holders = nodes_in(target_of(six.cluster, 11));
   six.facts.connected.reset(holders[1]).reset(holders[2]);
-  CHECK(mentions(six.change({What::remove, holders[2]}), "has no quorum"));
+  CHECK(six.change({What::remove, holders[2]}).contains("has no quorum"));
 }
 
 TEST_CASE("drained nodes that hold nothing are not needed for a quorum") {
@@ -184,8 +182,9 @@ TEST_CASE("of two concurrent removals, the loser is decided again on the winner'
   REQUIRE(winner);
   REQUIRE(second.next(two.cluster, two.seen_by(2), two.facts, 0).send);
   CHECK(first.next(*winner, two.seen_by(1), two.facts, 1).outcome->value() == 2);
-  CHECK(mentions(second.next(*winner, two.seen_by(2), two.facts, 1).outcome->error().detail,
-                 "no node would be left"));
+  CHECK(second.next(*winner, two.seen_by(2), two.facts, 1)
+            .outcome->error()
+            .detail.contains("no node would be left"));
 }
 
 TEST_CASE("an unanswered proposal is repeated, and ends with an unknown outcome") {

@@ -124,15 +124,13 @@ std::string verify_with_repeated_admissions() {
       });
 }
 
-bool mentions(const std::string& text, const char* part) { return text.contains(part); }
-
 // A run may end with every show cancelled, and then `verify` has no seats to count.
 bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& change) {
   const auto change_show = [&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
   };
   for (Seed seed = 1; seed <= kept_seeds; ++seed)
-    if (mentions(verify_with<Order>(change_show, outcome_of(seed)), fault)) return true;
+    if (verify_with<Order>(change_show, outcome_of(seed)).contains(fault)) return true;
   return false;
 }
 
@@ -169,8 +167,8 @@ TEST_CASE("a seed replays exactly") {
 
 TEST_CASE("verify finds a journal that breaks the rules of the door or of a show") {
   CHECK(verify_without<Ticket::Withdrawn>().find("P9") == std::string::npos);
-  CHECK(mentions(verify_with_repeated_admissions(), "was admitted twice"));
-  CHECK(mentions(verify_without<Ticket::Reissued>(), "was admitted with a void code"));
+  CHECK(verify_with_repeated_admissions().contains("was admitted twice"));
+  CHECK(verify_without<Ticket::Reissued>().contains("was admitted with a void code"));
   CHECK(verify_finds("does not hold its ticket", [](Order::Placed& placed) {
     placed.show->seats.back().ticket = ticket_at(placed.show->id, 999);
   }));
@@ -191,11 +189,12 @@ TEST_CASE("verify finds a basket that disagrees with its parts") {
         change(placed->basket->parts.front());
     });
   };
-  CHECK_FALSE(mentions(verify_with_parts([](BasketPart&) {}), "P12"));
-  CHECK(mentions(verify_with_parts([](BasketPart& part) { ++part.amount.minor; }),
-                 "disagree about the amount"));
+  CHECK_FALSE(verify_with_parts([](BasketPart&) {}).contains("P12"));
+  CHECK(verify_with_parts([](BasketPart& part) {
+          ++part.amount.minor;
+        }).contains("disagree about the amount"));
   const auto lose = [](BasketPart& part) { part.order = OrderId::mint(0, part.order.slot(), 1); };
-  CHECK(mentions(verify_with_parts(lose), "are not both recorded"));
+  CHECK(verify_with_parts(lose).contains("are not both recorded"));
 }
 
 TEST_CASE("each bug in the product's rules is caught by the check that it breaks") {
