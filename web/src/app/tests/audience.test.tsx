@@ -49,6 +49,17 @@ test.each([
   screen.getByLabelText(field);
 });
 
+test.each([
+  [['void', 'valid'], true],
+  [['void', 'void'], false],
+  [['relisted', 'resold'], false],
+] as const)('only an order with a valid ticket offers to send its tickets again: %j', async (statuses, isOffered) => {
+  const items = statuses.map((status, seat) => ({ ticketId: seatId(seat), title: 'Gala', price: 11, status }));
+  await openOrder('box_office', { items });
+  await screen.findByText('No mail has been sent.');
+  expect(screen.queryByRole('button', { name: 'Send the tickets again…' }) !== null).toBe(isOffered);
+});
+
 test('a season that cannot go back says why before it offers the return', async () => {
   const { server, user, path } = await openOrder('box_office', { season: { id: 'autumn', name: 'Autumn', total: 22, orderIds: [] } });
   answer(server, `POST ${path}/returns/quotes`, { errors: [{ message: 'A ticket was used' }] }, 409);

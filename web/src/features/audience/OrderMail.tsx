@@ -73,7 +73,8 @@ export function OrderMail({ sale, mayAct, operator }: Props): ReactNode {
     await client.invalidateQueries({ queryKey: keys.orders });
   }
   const hasAddress = Boolean(sale.contact?.email) || !(sale.guest ?? sale.boxOffice);
-  const maySend = mayAct && sendsMail && sale.orderStatus === 'complete' && hasAddress;
+  const hasTickets = sale.items.some(({ status }) => status === 'valid');
+  const maySend = mayAct && sendsMail && hasTickets && hasAddress;
   return (
     <>
       <ErrorNotice error={error ?? ofBasket.error} />
