@@ -2,7 +2,7 @@
 #   main -> http -> market -> runtime -> (persistence | consensus) -> base; tests/tidy checks the
 #   includes too. Beside the shop's http and market stands examples/blog, on `service` as they are.
 cmake_minimum_required(VERSION 4.4)
-project(usher VERSION 0.5.0 LANGUAGES CXX)
+project(usher VERSION 0.6.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "Usher needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is version "

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Usher
-  version: 0.5.0
+  version: 0.6.0
   summary: A ticket marketplace whose tickets and orders are actors.
   description: |
     JSON in and out, `application/json; charset=utf-8`. A body that is not empty must be JSON, not

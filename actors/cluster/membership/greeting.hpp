@@ -17,7 +17,7 @@ namespace usher {
 // Nodes of neighbouring versions talk, so that a cluster is upgraded node by node: raise the first
 // when a frame or a record changes, and the other when this program no longer speaks as that one
 // did.
-inline constexpr std::uint16_t link_version = 14;
+inline constexpr std::uint16_t link_version = 15;
 inline constexpr std::uint16_t link_version_min = 2;
 // Who speaks less knows of no nodes but the first ones.
 inline constexpr std::uint16_t link_version_of_changes = 3;

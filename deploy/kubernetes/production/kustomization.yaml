@@ -15,7 +15,7 @@ resources:
 images:
   - name: usher
     newName: registry.example.com/usher
-    newTag: 0.5.0
+    newTag: 0.6.0
 # Nodes are added and removed by `usher cluster`, too: docs/operating/deployment.md.
 replicas:
   - {name: usher, count: 3}
