@@ -16,14 +16,14 @@ from typing import Any, Iterator
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
 
-from node_process import (TIMEOUT_S, NodeProcess, clock_ahead, eventually,  # noqa: E402
+from node_process import (ROOMY, TIMEOUT_S, NodeProcess, clock_ahead, eventually,  # noqa: E402
                           reserved_port, set_flags, why_not_ready)
 
 JWT_KEY = "the-key-of-the-compatibility-fixtures"
 OPERATOR = {"Authorization": "Bearer operator-of-the-fixtures"}
-SECRETS = {"JWT_KEY": JWT_KEY, "STRIPE_KEY": "sk_test_fixtures",
-           "USHER_OPERATOR_TOKEN": "operator-of-the-fixtures"}
-SMALL = {"journal.shard_count": "4", "accounts.scrypt_n": "1024", "orders.lifetime": "1d"}
+SECRETS = {"JWT_KEY": JWT_KEY, "USHER_OPERATOR_TOKEN": "operator-of-the-fixtures"}
+STRIPE_KEY = "sk_test_fixtures"  # only for a node whose settings name a stand-in for Stripe
+SMALL = ROOMY | {"journal.shard_count": "4", "accounts.scrypt_n": "1024", "orders.lifetime": "1d"}
 CHEAP = SMALL | {"accounts.scrypt_r": "1"}  # for tests that sign up many people
 
 
@@ -110,8 +110,9 @@ class Program:
     def serve(self, data: str, settings: dict[str, str], *arguments: str) -> Iterator[Node]:
         command = [str(self.binary), "serve", "--data", data, "--listen", "127.0.0.1:0",
                    "--web", "", *arguments, *set_flags(settings)]
+        key = {"STRIPE_KEY": STRIPE_KEY} if "payments.stripe_base_url" in settings else {}
         with tempfile.NamedTemporaryFile() as log, NodeProcess(
-                command, self._full_environment(), Path(log.name), cwd=self.folder) as process:
+                command, key | self._full_environment(), Path(log.name), cwd=self.folder) as process:
             yield Node(process)
 
 

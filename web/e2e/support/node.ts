@@ -97,7 +97,7 @@ export class Node {
   async resume(args: string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
     this.process = spawn(this.program, [...this.args, ...args], {
       cwd: this.folder,
-      env: { ...process.env, USHER_OPERATOR_TOKEN: operator_token, JWT_KEY: 'a key of the browser tests, long enough', STRIPE_KEY: 'sk_test_of_the_browser_tests', ...env },
+      env: { ...process.env, USHER_OPERATOR_TOKEN: operator_token, JWT_KEY: 'a key of the browser tests, long enough', STRIPE_KEY: '', ...env },
     });
     this.process.stderr?.on('data', (text: Buffer) => (this.log = (this.log + text.toString()).slice(-log_chars_max)));
     const until = Date.now() + start_ms_max;
