@@ -6,8 +6,8 @@ from buyers import order_in
 from office_shop import picked
 from person import places
 
-DIRECT = BasketShop.settings | {"payments.connect": "true", "payments.payout_every": "1d",
-                                "payments.platform_fee_basis_points": "500"}
+HELD = BasketShop.settings | {"payments.connect": "true", "payments.payout_every": "1d",
+                              "payments.platform_fee_basis_points": "500"}
 
 
 class PayingShop(BasketShop):
@@ -19,19 +19,8 @@ class PayingShop(BasketShop):
                       for price in (100, 200)]
 
 
-class Direct(PayingShop):
-    settings = DIRECT
-
-    def test_each_order_is_paid_alone(self) -> None:
-        orders = [self.buyer.hold(show) for show in self.shows]
-        self.assert_error(self.buyer.try_pay(*orders), REFUSED)
-        for order in orders:
-            self.buyer.pay_alone(order)
-        self.assertEqual(self.status(*orders), ["complete"] * 2)
-
-
 class Held(PayingShop):
-    settings = DIRECT | {"payments.hold_payouts": "true"}
+    settings = HELD
 
     def assert_balance(self, **expected: float) -> None:
         def balance() -> dict[str, float]:

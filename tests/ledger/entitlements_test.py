@@ -4,9 +4,8 @@ Ann buys at 100 and resells to Ben. The results are those of the table in docs/r
 """
 import unittest
 
-from ledger_shop import DIRECT, HELD, LedgerShop
+from ledger_shop import HELD, LedgerShop
 from mail_server import codes_in
-from tiers import long_only
 
 
 class WithPayouts:
@@ -225,11 +224,6 @@ class WithPayouts:
 
 class HeldPayouts(WithPayouts, LedgerShop):
     settings, sends_mail = HELD, True
-
-
-@long_only
-class DirectPayouts(WithPayouts, LedgerShop):
-    settings, sends_mail = DIRECT, True
 
 
 class ClosedReseller(LedgerShop):

@@ -4,9 +4,8 @@ import time
 from program import TIMEOUT_S
 from shared_shop import SharedShop
 
-DIRECT = {"payments.connect": "true", "payments.platform_fee_basis_points": "500",
-          "payments.payout_every": "1d"}
-HELD = DIRECT | {"payments.hold_payouts": "true"}
+HELD = {"payments.connect": "true", "payments.platform_fee_basis_points": "500",
+        "payments.payout_every": "1d"}
 
 
 class LedgerShop(SharedShop):

@@ -3,7 +3,7 @@ import os
 import unittest
 from pathlib import Path
 
-from ledger_shop import DIRECT, LedgerShop
+from ledger_shop import HELD, LedgerShop
 from node_process import clock_ahead
 from program import cluster_settings, eventually
 
@@ -16,7 +16,7 @@ class PinnedShop(LedgerShop):
 
     @classmethod
     def setUpClass(cls):
-        cls.settings = cluster_settings(1)[0] | DIRECT | {"cluster.version_max": "12"}
+        cls.settings = cluster_settings(1)[0] | HELD | {"cluster.version_max": "12"}
         super().setUpClass()
 
     def setUp(self):

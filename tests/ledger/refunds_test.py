@@ -2,7 +2,7 @@
 import unittest
 from functools import partial
 
-from ledger_shop import DIRECT, HELD, LedgerShop
+from ledger_shop import HELD, LedgerShop
 from person import places
 from shared_shop import together
 
@@ -190,34 +190,26 @@ class WithoutPayouts(Refunding):
             self.assertIn(ticket["orderId"], self.only_mail(self.seller, subject).text)
 
 
-class DirectTransfers(Refunding):
-    settings, sends_mail = DIRECT, True
-
-    def test_a_payee_is_told_of_a_reversal_that_somebody_else_has_caused(self):
-        own, operators, last = self.book(self.ann, 3)
-        self.seller.refund(own)
-        self.operator.refund(operators)
-        self.only_mail(self.seller, "Payout taken back")  # none is sent after the cancellation
-        self.cancel_show()
-        self.settles_at(lambda: self.ann.refunded(last), 300)
-        text = self.only_mail(self.seller, "Payout taken back").text
-        self.assertIn("95.00 USD", text)
-        self.assertIn(own["orderId"], text)
+class Chargebacks(Refunding):
+    settings, sends_mail = HELD, True
 
     def test_a_chargeback_is_mailed_to_its_buyer_and_to_the_reseller_who_covers_it(self):
         self.charge_back(self.buy_listing(self.ben, "laterDispute"))
         self.assertRegex(self.only_mail(self.ben, "Your payment was charged back").text,
                          r"(?s)100\.00 USD.*The ticket is no longer valid")
         resold = self.buy_listing(self.ann, "laterDispute")
-        self.resell(resold, self.ann, self.ben, 60)
+        self.instruct(self.resell(resold, self.ann, self.ben, 60), "release")
+        self.run_payouts()
         self.charge_back(resold)
+        self.settles_at(lambda: self.balance(self.ann), {"paid": 57, "debt": 57})
+        self.run_payouts()
         self.assertIn("57.00 USD", self.only_mail(self.ann, "Payout taken back").text)
         self.assertIn("stays with its new holder",
                       self.only_mail(self.ann, "Your payment was charged back").text)
 
 
 class Races(Refunding):
-    settings = DIRECT
+    settings = HELD
 
     def test_a_refund_and_a_resale_never_both_pay_the_holder(self):
         for number in range(RACES):

@@ -1,6 +1,7 @@
 #include "actors/market/admission/resale.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
@@ -30,6 +31,9 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
   co_await require_undisputed_sources(call, order);
   if (const auto restriction = restriction_of(*order.state, pass.id))
     co_return refusal_during(*restriction);
+  if (!offer.by_payout && !can_resell_by_refund(*order.state))
+    co_return rejected_as(Rejection::resale_closed,
+                          phrase("This ticket cannot be resold, but you can transfer it"));
   const Order::Payment* payment = order.state->captured_payment();
   if (!offer.by_payout && payment && offer.price > refundable(*order.state, *payment))
     co_return rejected_as(

@@ -200,8 +200,6 @@ Answered<BasketPlan> with_remainder(const Invocation& call, BasketPlan plan,
   const auto refuse = [](const Phrase& why) {
     return at_field(rejected_as(Rejection::basket_refused, why).value(), "due");
   };
-  if (payouts.pays_out && !payouts.holds)
-    return refuse(phrase("This shop pays its sellers directly, so each order must be paid alone"));
   const Money due = basket.remainder();
   if (has_credit && due == Money{}) return plan;
   const bool is_held = payouts.pays_out && !counter;

@@ -220,11 +220,6 @@ std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase) {
 
 Task<Season> save_season(Invocation call, UserId seller, Season season) {
   if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
-  if (const PayoutRules payouts = call.market.payments.payout_rules();
-      payouts.pays_out && !payouts.holds)
-    co_return rejected_as(
-        Rejection::basket_refused,
-        phrase("This shop pays its sellers directly, so each order must be paid alone"));
   std::ranges::sort(season.shows);
   const auto shows = co_await attempt(seasons::shows_of(call, season, /*is_current=*/true));
   if (!shows && !is(shows.error(), Rejection::not_found)) co_return tl::unexpected{shows.error()};

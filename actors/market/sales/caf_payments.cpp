@@ -10,6 +10,7 @@
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/local_reads.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
@@ -51,9 +52,9 @@ Task<PayoutAccount> pick_account(PaymentMode mode, Task<Seen<Seller>> reading) {
 }
 
 // A reservation keeps the shop's own refunds away, but not a dispute, a refund at the gateway, or
-// what a restored shop learns when it is reconciled.
-Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
-  if (!purchase.state->resale) co_return {};
+// what a restored shop learns when it is reconciled. Gives whether the resale needs a payout.
+Task<bool> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadline) {
+  if (!purchase.state->resale) co_return false;
   const KeptDeadline kept{deadline, market.now()};
   const Invocation call{market, {}, deadline - market.now()};
   const auto reconciled = co_await attempt(require_reconciled(call));
@@ -61,28 +62,20 @@ Task<> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs deadl
     co_return rejected_as(Rejection::awaits_reconciliation,
                           phrase("Resales are paused after a technical fault. Nothing was charged. "
                                  "Please try again later"));
-  if (!reconciled) co_return reconciled;
+  if (!reconciled) co_return tl::unexpected{reconciled.error()};
   const TicketId id = purchase.state->ticket.id;
   const auto ticket = co_await market.tickets.get(id, kept.seen_at(market.now()));
-  if (!ticket.state->resale) co_return {};
+  const bool by_payout = purchase.state->resale->by_payout;
+  if (!ticket.state->resale) co_return by_payout;
   const auto earlier =
       co_await market.orders.get(ticket.state->resale->sale.order, kept.seen_at(market.now()));
-  if (restriction_of(*earlier.state, id))
+  if (restriction_of(*earlier.state, id) || (!by_payout && !can_resell_by_refund(*earlier.state)))
     co_return rejected_as(Rejection::ticket_withdrawn,
                           phrase("This ticket cannot be resold at present. Nothing was charged"));
-  co_return co_await require_undisputed_sources(call, earlier);
-}
-
-Task<Order::StartPayment> if_offer_stands(Market& market, OrderId id, Order::StartPayment start,
-                                          TimeMs deadline) {
-  const KeptDeadline kept{deadline, market.now()};
-  const auto order = co_await market.orders.get(id, deadline);
-  const Order::State& state = *order.state;
-  if (!state.resale || state.find_payment(start.payment)) co_return start;
-  if (const auto decided = Order::decide(&state, start, market.now()); !decided)
-    co_return rejected_as(decided.error());
-  co_await require_standing_offer(market, order, kept.seen_at(market.now()));
-  co_return start;
+  co_await require_undisputed_sources(call, earlier);
+  // The reseller's refund comes out of the seller's payout, so this sale has to replace that.
+  const Order::Payment* refunded = earlier.state->captured_payment();
+  co_return by_payout || (refunded && pays_out(*refunded));
 }
 
 }  // namespace
@@ -106,12 +99,25 @@ Task<Order::StartPayment> CafPayments::add_terms(OrderId order, Order::StartPaym
     start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
   if (all_nodes_read_release_0_4()) start.books = Books{};
   if (pays_seller) return add_payout_terms(order, std::move(start), deadline);
-  if (mode == PaymentMode::sandbox)
-    return answered<Order::StartPayment>(std::move(start));  // no money is at stake
   if (const auto known = committed_here<Order>(queries_.runtime(), order);
       known && !known->state->resale)
     return answered<Order::StartPayment>(std::move(start));
-  return if_offer_stands(market_, order, std::move(start), deadline);
+  return add_resale_terms(order, std::move(start), deadline);
+}
+
+// The offer, or the sale before it, may be from a time when the shop made payouts.
+Task<Order::StartPayment> CafPayments::add_resale_terms(OrderId id, Order::StartPayment start,
+                                                        TimeMs deadline) {
+  const KeptDeadline kept{deadline, market_.now()};
+  const auto order = co_await market_.orders.get(id, deadline);
+  const Order::State& state = *order.state;
+  if (!state.resale || state.find_payment(start.payment)) co_return start;
+  if (const auto decided = Order::decide(&state, start, market_.now()); !decided)
+    co_return rejected_as(decided.error());
+  const bool needs_payout =
+      co_await require_standing_offer(market_, order, kept.seen_at(market_.now()));
+  if (!needs_payout) co_return start;
+  co_return co_await add_payout_terms(id, std::move(start), kept.seen_at(market_.now()));
 }
 
 Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::StartPayment start,
@@ -125,7 +131,7 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   if (const auto decided = Order::decide(&state, start, market_.now()); !decided)
     co_return rejected_as(decided.error());
   const auto account = co_await attempt(payout_account(sale.seller, kept.seen_at(market_.now())));
-  const bool is_held = start.books && options_.holds_payouts;
+  const bool is_held = start.books.has_value();  // only cluster versions below 13 have no books
   const bool has_failed = !account && std::holds_alternative<Failure>(account.error().why);
   // The shop keeps held proceeds until it can pay them out, so the sale can do without the account.
   const bool is_excused =

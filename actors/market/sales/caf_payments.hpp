@@ -36,8 +36,7 @@ class CafPayments final : public PaymentService {
   Task<Order::StartPayment> add_terms(OrderId order, Order::StartPayment start, TimeMs deadline);
 
   [[nodiscard]] PayoutRules payout_rules() const override {
-    return {options_.payouts, options_.holds_payouts, options_.fee_basis_points,
-            options_.payout_delay_ms};
+    return {options_.payouts, options_.fee_basis_points, options_.payout_delay_ms};
   }
   Task<Seen<Order>> refund(OrderId order, RefundRequest request, TimeMs deadline) override;
   Task<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) override;
@@ -51,6 +50,8 @@ class CafPayments final : public PaymentService {
   Task<> run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline) override;
 
  private:
+  Task<Order::StartPayment> add_resale_terms(OrderId id, Order::StartPayment start,
+                                             TimeMs deadline);
   Task<Order::StartPayment> add_payout_terms(OrderId order, Order::StartPayment start,
                                              TimeMs deadline);
   Task<Seen<Order>> call_and_record(Order::GatewayCall call, TimeMs deadline);

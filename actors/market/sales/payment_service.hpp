@@ -34,7 +34,6 @@ struct PaymentLocation {
 // How the shop pays its sellers.
 struct PayoutRules {
   bool pays_out = false;
-  bool holds = false;  // otherwise the gateway pays them at once
   std::int64_t fee_basis_points = 0;
   DurationMs delay_ms = 0;
 };

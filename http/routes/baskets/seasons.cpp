@@ -63,7 +63,7 @@ Task<OfferCache::Value> read_offers(Invocation call, UserId seller, Currency cur
   const auto offers = std::make_shared<Offers>();
   JsonWriter json{offers->json};
   json.begin_object();
-  json.field("baskets", all_nodes_read_release_0_5() && (!payouts.pays_out || payouts.holds));
+  json.field("baskets", all_nodes_read_release_0_5());
   json.field("takesGiftCards", venue.has_sold_gift_cards && !payouts.pays_out);
   json.field("giftCards", venue.sells_gift_cards && !payouts.pays_out);
   write_seasons(json.key("seasons"), currency, seller, venue.seasons);

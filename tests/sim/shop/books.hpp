@@ -17,7 +17,7 @@
 
 namespace usher::sim::shop {
 
-enum class PayoutMode { off, direct, held };
+enum class PayoutMode { off, held };
 
 // The first seller's codes. One takes 20% off Adult and the hidden category Member, and one
 // takes 7.00 off every public category.

@@ -18,7 +18,7 @@ TimeMs drawn_at(const PayoutId& id) {
 }
 
 bool may_be_released(const Shop& shop, const Sale& sale, TimeMs paid_at) {
-  if (shop.books.mode == PayoutMode::direct || sale.is_released) return true;
+  if (sale.is_released) return true;
   if (sale.show && sale.show->is_released) return true;
   return shop.now() >= std::max(paid_at, sale.show ? sale.show->ends_at : 0) + payout_delay_ms;
 }

@@ -20,7 +20,7 @@ struct Outcome {
   std::vector<std::shared_ptr<MemoryDisk>> disks;
 };
 
-// The seed also chooses the payouts: 0 modulo 4 is off, 2 is direct, and an odd one is held.
+// The seed also chooses the payouts: 0 modulo 4 has none, and the others hold them.
 [[nodiscard]] Outcome run_shop(test::Seed seed);
 
 }  // namespace usher::sim::shop

@@ -20,8 +20,6 @@ seed(refund_has_no_credit_note "return due != invoiced_total(order)" "if (BUG) r
 
 # Payouts
 seed(shop_advances_refunds "refund.awaits_cover = true;" "if (!BUG) RIGHT")
-seed(payee_keeps_refunded_share "reversed >= total || paid(reversed) <= may_keep"
-     "BUG || RIGHT")
 seed(release_ignores_show "std::max(ended_at, hold->show_ends_at)" "(BUG ? ended_at : RIGHT)")
 seed(blocked_payee_is_paid "standing.is_blocked ||" "(standing.is_blocked && !BUG) ||")
 

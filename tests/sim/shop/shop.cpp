@@ -1,18 +1,13 @@
 #include "tests/sim/shop/shop.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace usher::sim::shop {
 namespace {
 
 constexpr NodeNumber node_count = 4;  // and three replicas of each shard
 
-PayoutMode payout_mode_of(Seed seed) {
-  constexpr std::array modes{PayoutMode::off, PayoutMode::held, PayoutMode::direct,
-                             PayoutMode::held};
-  return modes[seed % modes.size()];
-}
+PayoutMode payout_mode_of(Seed seed) { return seed % 4 == 0 ? PayoutMode::off : PayoutMode::held; }
 
 MarketOptions options_of(Seed seed) {
   MarketOptions options;
@@ -23,7 +18,6 @@ MarketOptions options_of(Seed seed) {
   options.challenge_ms = 3'000;
   options.rules.answers_kept_ms = 0;  // a run ends long before such a period
   options.payouts = payout_mode_of(seed) != PayoutMode::off;
-  options.holds_payouts = payout_mode_of(seed) == PayoutMode::held;
   options.payout_delay_ms = payout_delay_ms;
   options.fee_basis_points = JudgesBooks::fee_basis_points;
   options.recover_from_memory = seed % 3 != 1;

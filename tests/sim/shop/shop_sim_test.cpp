@@ -54,8 +54,7 @@ const std::vector<std::string> counted_cases{
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
     "mail ticket_reinstated", "resale listed", "resale not listed",
     // payouts
-    "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
-    "released early",
+    "transfer", "payout reversed", "reversal refused", "released early",
     // baskets
     "basket charged", "basket paid in cash", "basket without a charge", "basket abandoned",
     "basket repeated", "basket sent twice at once", "second basket during a challenge",
@@ -212,7 +211,6 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
                               {"resale_covers_nothing", "ledger", 1},
                               {"reseller_loses_ticket", "holders", 1},
                               {"shop_advances_refunds", "advances", 14},
-                              {"payee_keeps_refunded_share", "parties", 6},
                               {"release_ignores_show", "payouts", 1},
                               {"blocked_payee_is_paid", "blocks", 9},
                               {"any_code_admits", "door", 1},

@@ -55,4 +55,10 @@ namespace usher {
 [[nodiscard]] bool is_relistable(const OrderId& id, const Order::State& order,
                                  const TicketId& ticket_id, const Ticket::State& ticket);
 
+// Not if a reseller was paid for this sale: the refund would come out of that reseller's proceeds,
+// while the next sale's money went to the seller.
+[[nodiscard]] inline bool can_resell_by_refund(const Order::State& sale) {
+  return !sale.resale || !sale.resale->by_payout || sale.is_free();
+}
+
 }  // namespace usher

@@ -178,9 +178,6 @@ std::vector<const Purchase*> disputed_origins(const Purchase& purchase) {
 
 void judge_basket(Shop& shop, Purchase& basket, const std::vector<const Purchase*>& was_disputed) {
   if (!basket.has_own_payment) return;
-  const bool returns_cash = basket.orders.empty() && basket.is_counter_money;
-  expect(shop, shop.books.mode != PayoutMode::direct || returns_cash, "baskets", basket,
-         "was paid although payouts are direct");
   expect(shop, std::ranges::none_of(was_disputed, &Purchase::is_disputed), "disputed sources",
          basket, "took value from a charge that is disputed");
   for (Purchase* each : basket.orders) {

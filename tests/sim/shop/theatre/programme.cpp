@@ -65,8 +65,7 @@ Story offer_season(Shop& shop, std::size_t first_night) {
   season.prices.push_back({seated, {shop.dice.between(4'000, 5'000)}});
   const auto saved =
       co_await attempt(shop.client.call(theatre.seller, save_season, theatre.seller, season));
-  shop.expect(saved.has_value() == (shop.books.mode != PayoutMode::direct), "seasons",
-              "a season was refused, or was saved although payouts are direct");
+  shop.expect(saved.has_value(), "seasons", "a season was refused");
   if (saved) theatre.seasons.push_back(season);
   co_return Done{};
 }

@@ -37,9 +37,7 @@ std::vector<Place*> valid_places(const Shop& shop, Purchase& order) {
 
 Story visit(Shop& shop) {
   Patron& patron = shop.theatre.patrons[shop.dice.below(shop.theatre.patrons.size())];
-  // With direct payouts nearly everything is refused.
-  if (patron.is_busy || (shop.books.mode == PayoutMode::direct && !shop.dice.one_in(4)))
-    co_return Done{};
+  if (patron.is_busy) co_return Done{};
   patron.is_busy = true;
   const Visit chosen = any_visit(shop.dice);
   co_await chosen.episode(shop, patron);
