@@ -10,6 +10,7 @@
 #include "actors/market/shows/local_time.hpp"
 #include "base/host_port.hpp"
 #include "base/text.hpp"
+#include "cli/announce.hpp"
 #include "cli/commands.hpp"
 #include "cli/setup/setup.hpp"
 #include "config/formats.hpp"
@@ -108,7 +109,7 @@ struct ToldServe {
   std::string config_file, data = "data", backups;
   std::vector<Override> flags;
   std::vector<std::string> sets;
-  bool production = false, expect_data = false;
+  bool production = false, expect_data = false, only_checks = false;
 };
 
 // Throws nothing: a node says in its log what ends it.
@@ -130,7 +131,7 @@ int run_serve(const ToldServe& told) noexcept {
   return cli::serve(
       {*config, told.config_file, told.data,
        told.backups.empty() ? beside(told.data, ".backups") : std::filesystem::path{told.backups},
-       told.production, told.expect_data});
+       told.production, told.expect_data, told.only_checks});
 }
 
 void add_serve(CommandSet& all) {
@@ -162,7 +163,14 @@ void add_serve(CommandSet& all) {
       ->take_all();
   serve->add_flag("--expect-data", told.expect_data,
                   "Refuse to start unless the data directory already holds a store");
-  serve->add_flag("--production", told.production, "Refuse to start with development settings");
+  serve->add_flag("--production", told.production,
+                  "Start only as a live shop; a live STRIPE_KEY implies this");
+  serve->add_flag("--check", told.only_checks,
+                  "Check the settings and secrets, and exit; the node may be running");
+  serve->add_flag_callback(
+      "--demo",
+      [&overrides = told.flags] { overrides.push_back({"--demo", "server.profile", "demo"}); },
+      "Let a shop with test cards listen beyond loopback");
 }
 
 // ---- the data of a stopped one
@@ -713,6 +721,7 @@ CommandSet::CommandSet()
   app_->footer("Run `usher COMMAND --help` for a command's options. See also: man usher.");
   add_setup_commands(*this);
   add_serve(*this);
+  add_announce(*this);
   add_verify(*this);
   add_export(*this);
   add_ledger(*this);

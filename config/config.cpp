@@ -10,6 +10,7 @@
 #include "base/byte_order_mark.hpp"
 #include "base/text.hpp"
 #include "config/formats.hpp"
+#include "config/retired.hpp"
 #include "config/settings.hpp"
 #include "config/toml_guard.hpp"
 
@@ -35,26 +36,38 @@ namespace {
 
 constexpr std::size_t file_bytes_max = 1 << 20;
 constexpr std::size_t cluster_nodes_max = 9;  // each keeps all data, and every event waits for most
-constexpr std::size_t scrypt_bytes_max = 1 << 30;     // the password workers allow a little more
-constexpr std::size_t jwt_key_bytes_min = 32;         // HS256: as long as its hash
-constexpr std::size_t operator_token_bytes_min = 16;  // too long to guess over a network
+constexpr std::size_t scrypt_bytes_max = 1 << 30;  // the password workers allow a little more
 
 constexpr std::size_t file_errors_max = 50;  // each costs a search for the nearest key
 
 using Errors = std::vector<ConfigError>;
 
-// Keys of earlier releases and their successors.
-constexpr std::pair<std::string_view, std::string_view> renamed_keys[] = {
-    {"journal.append_queue_max", "actors.asks_in_flight_max"}};
+// What the course's clients and test suites need. They sign tokens for users that never signed up,
+// and sign up, order and decline by the hundred from one address.
+Config course_defaults() {
+  Config config;
+  config.auth.cookie_samesite = "off";
+  config.auth.token_ttl_ms = config.auth.sign_out_delay_ms_max = 0;
+  config.accounts.password_length_min = 4;
+  config.accounts.password_length_max = 20;
+  config.accounts.scrypt_n = 16'384;
+  config.accounts.password_wait_ms_max = 600'000;
+  config.tickets.title_length_max = 10'000;
+  config.tickets.price_minor_max = find_setting("tickets.price_minor_max")->max;
+  config.orders.live_per_buyer_max = 0;
+  config.orders.unpaid_places_max = config.orders.repeated_holds_max = 0;
+  config.payments.declines_per_buyer_max = config.payments.declines_per_address_max = 0;
+  config.rate.requests_per_second_per_client = config.rate.signin_failures_free = 0;
+  config.rate.signins_per_minute_per_client = config.rate.signups_per_minute_per_client = 0;
+  config.mail.enabled = false;
+  return config;
+}
 
-// Like find_setting, but a renamed key finds its successor and adds a warning to `config`.
-const Setting* resolve_setting(const std::string& key, const std::string& where, Config& config) {
-  for (const auto& [old_key, successor] : renamed_keys) {
-    if (key != old_key) continue;
-    config.warnings.push_back(where + ": " + key + " is deprecated; use " + std::string{successor});
-    return find_setting(successor);
-  }
-  return find_setting(key);
+Config defaults_for(const toml::table& file, std::span<const Override> overrides) {
+  std::string profile = file.at_path("server.profile").value_or("");
+  for (const Override& change : overrides)
+    if (change.key == "server.profile") profile = change.text;
+  return profile == "course" ? course_defaults() : Config{};
 }
 
 std::string join(std::string_view prefix, std::string_view name) {
@@ -62,6 +75,7 @@ std::string join(std::string_view prefix, std::string_view name) {
 }
 
 std::string did_you_mean(std::string_view key) {
+  if (auto advice = advice_on_retired(key)) return *std::move(advice);
   const std::string nearest = nearest_key(key);
   return "there is no such setting" +
          (nearest.empty() ? std::string{} : "; did you mean " + nearest + "?");
@@ -97,25 +111,31 @@ const char* hint_to_unquote(const Setting& setting, const toml::node& node) {
   return is_quoted ? "; remove the quotes" : "";
 }
 
-// Walks the file; `prefix` is the section's name.
-void read_table(const toml::table& root, const toml::table& table, std::string_view prefix,
-                std::string_view name, Config& config, Errors& errors) {
+// Walks the file; `prefix` is the section's name. `outdated` gets the lines that repeat a weaker
+// default of an earlier release.
+void read_table(const toml::table& table, std::string_view prefix, std::string_view name,
+                Config& config, Errors& errors, Errors& outdated) {
   for (const auto& [key_node, node] : table) {
     if (errors.size() >= file_errors_max) return;
     const std::string key = join(prefix, key_node.str());
     const std::string where =
         std::string{name} + ":" + std::to_string(key_node.source().begin.line);
-    if (const Setting* setting = resolve_setting(key, where, config)) {
-      if (key != setting->key() && root[setting->section][setting->name]) continue;  // superseded
+    if (const Setting* setting = find_setting(key)) {
       const std::optional<RawValue> value = raw_value(node);
-      if (!value || !assign(config, *setting, *value))
+      const bool is_allowed = value && assign(config, *setting, *value);
+      if (value && is_former_default(key, *value))
+        (is_allowed ? outdated : errors)
+            .push_back({where, key, as_written(node),
+                        "was the default before 0.6.0; delete it to get " +
+                            toml_value(*setting, Config{})});
+      else if (!is_allowed)
         errors.push_back({where, key, as_written(node),
                           "allowed: " + setting->allowed() + hint_to_unquote(*setting, node)});
     } else if (const toml::table* section = node.as_table(); section && prefix.empty()) {
-      bool is_known = false;
+      bool is_known = key == retired_section;
       for (const Setting& each : settings()) is_known = is_known || each.section == key;
       if (is_known || !section->empty())
-        read_table(root, *section, key, name, config, errors);  // names each unknown key within
+        read_table(*section, key, name, config, errors, outdated);  // names each unknown key within
       else
         errors.push_back({where, key, "", "there is no such section"});
     } else {
@@ -187,33 +207,6 @@ std::string_view without_quotes(std::string_view text) {
   return is_quoted ? text.substr(1, text.size() - 2) : text;
 }
 
-// "live" or "test", of sk_live_1a2b and the like; empty: it does not say.
-std::string_view mode_of(std::string_view stripe_key) {
-  for (const std::string_view mode : {"live", "test"})
-    if (stripe_key.substr(std::min(stripe_key.find('_'), stripe_key.size()))
-            .starts_with("_" + std::string{mode} + "_"))
-      return mode;
-  return {};
-}
-
-// Stripe would refuse each payment, or give tickets away for play money.
-Errors faults_of_stripe_key(const Config& config, std::string_view key, bool production) {
-  const std::string_view mode = mode_of(key),
-                         page_mode = mode_of(config.payments.stripe_publishable_key);
-  Errors errors;
-  const auto refuse = [&](std::string why) {
-    errors.push_back({"environment", "STRIPE_KEY", "", std::move(why)});
-  };
-  if (key.starts_with("pk_"))
-    refuse("must be the secret key, sk_... or rk_...; this is the publishable one");
-  else if (!mode.empty() && !page_mode.empty() && mode != page_mode)
-    refuse("is a " + std::string{mode} + " key, and payments.stripe_publishable_key a " +
-           std::string{page_mode} + " key: both must be live keys or both test keys");
-  else if (production && mode == "test")
-    refuse("must not be a test key: it takes no money");
-  return errors;
-}
-
 }  // namespace
 
 std::string to_text(const ConfigError& error) {
@@ -230,7 +223,7 @@ std::string to_text(std::span<const ConfigError> errors) {
 }
 
 tl::expected<void, ConfigError> apply_override(Config& config, const Override& change) {
-  const Setting* setting = resolve_setting(change.key, change.flag, config);
+  const Setting* setting = find_setting(change.key);
   if (!setting)
     return tl::unexpected{
         ConfigError{change.flag, change.key, change.text, did_you_mean(change.key)}};
@@ -252,9 +245,12 @@ Loaded parse_config(std::string_view toml, std::string_view name,
     return tl::unexpected{Errors{{std::string{name} + ":" + std::to_string(line), "", "",
                                   std::string{error.description()} + hint_of_quotes(toml, line)}}};
   }
-  Config config;
-  Errors errors;
-  read_table(parsed.table(), parsed.table(), "", name, config, errors);
+  Config config = defaults_for(parsed.table(), overrides);
+  Errors errors, outdated;
+  read_table(parsed.table(), "", name, config, errors, outdated);
+  // Such a file was copied from an earlier release, and nobody chose these values.
+  if (std::ranges::any_of(errors, [](const auto& each) { return !!advice_on_retired(each.key); }))
+    errors.append_range(outdated);
   for (const Override& change : overrides)
     if (const auto applied = apply_override(config, change); !applied)
       errors.push_back(applied.error());
@@ -296,13 +292,12 @@ Errors check(const Config& config) {
   };
   must(config.tls.cert.empty() == config.tls.key.empty(), "tls.cert",
        "tls.cert and tls.key must be set together");
-  must(config.mail.smtp_url.empty() || !config.server.public_url.empty(), "server.public_url",
-       "must be set with mail.smtp_url, because links in mail use it");
   // Browsers drop such a cookie without a word, and nobody could sign in.
   const std::string_view cookie = config.auth.cookie_name;
-  must(config.auth.cookie_secure ||
+  must(config.has_secure_cookies() ||
            !(cookie.starts_with("__Host-") || cookie.starts_with("__Secure-")),
-       "auth.cookie_name", "the prefixes __Host- and __Secure- require auth.cookie_secure = true");
+       "auth.cookie_name",
+       "the prefixes __Host- and __Secure- require a server.public_url with https");
   must(config.accounts.password_length_min <= config.accounts.password_length_max,
        "accounts.password_length_min", "at most accounts.password_length_max");
   const std::size_t n = config.accounts.scrypt_n;
@@ -312,14 +307,6 @@ Errors check(const Config& config) {
   // RFC 7914: n < 2^(16 r).
   must(config.accounts.scrypt_r > 1 || n < 65'536, "accounts.scrypt_n",
        "less than 65536 while accounts.scrypt_r is 1");
-  // One that is given up before it is through may charge when nobody waits for it any more.
-  constexpr std::int64_t pauses_ms = 1'000;
-  must(!config.payments.uses_stripe() ||
-           stripe_attempts_max * config.payments.stripe_timeout_ms + pauses_ms <=
-               config.actors.job_time_ms_max,
-       "payments.stripe_timeout",
-       "must be short enough that " + std::to_string(stripe_attempts_max) +
-           " attempts plus 1s of backoff fit into actors.job_time_max");
   must(config.payments.settle_retry_ms_min <= config.payments.settle_retry_ms_max,
        "payments.settle_retry_min", "at most payments.settle_retry_max");
   must(!config.payments.connect || config.payments.gateway != "stripe", "payments.connect",
@@ -420,95 +407,6 @@ std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
     return "JWT_KEY starts with a byte order mark. Sessions and peers are accepted with or without "
            "it; remove it once no node runs release 0.2.0";
   return std::nullopt;
-}
-
-std::vector<std::string> guards_left_off(const Config& config) {
-  std::vector<std::string> warnings;
-  if (config.orders.unpaid_places_max == 0)
-    warnings.emplace_back("orders.unpaid_places_max is off: one account can hold a whole show");
-  if (config.orders.repeated_holds_max == 0)
-    warnings.emplace_back("orders.repeated_holds_max is off: an account can renew a hold for ever");
-  if (config.shows.per_account_max == 0)
-    warnings.emplace_back(
-        "shows.per_account_max is off: an account can create any number of shows");
-  if (!config.accounts.sellers_need_approval && !config.accounts.single_venue)
-    warnings.emplace_back(
-        "accounts.sellers_need_approval is off: anybody can sell, and under any name");
-  if (!config.tickets.transfer_needs_confirmation)
-    warnings.emplace_back(
-        "tickets.transfer_needs_confirmation is off: a transfer goes to whoever registered the "
-        "address");
-  const auto warn_unless = [&warnings](bool is_on, const char* warning) {
-    if (!is_on) warnings.emplace_back(warning);
-  };
-  const AccountSettings& accounts = config.accounts;
-  warn_unless(config.rate.count_by_proof,
-              "rate.count_by_proof is off: new accounts and aliases get around the limits, and "
-              "neighbours use up each other's");
-  warn_unless(
-      accounts.refuse_common_passwords,
-      "accounts.refuse_common_passwords is off: a password can be one that every attacker tries");
-  warn_unless(
-      accounts.invitation_needs_address,
-      "accounts.invitation_needs_address is off: whoever has an invitation's link can join");
-  warn_unless(accounts.recent_sign_in_ms != 0,
-              "accounts.recent_sign_in is off: a stolen cookie can add owners and open the payout "
-              "settings");
-  warn_unless(
-      accounts.unapproved_invitations_max != 0,
-      "accounts.unapproved_invitations_max is off: any account can send mail with its own text");
-  warn_unless(accounts.unapproved_bytes_max != 0,
-              "accounts.unapproved_bytes_max is off: any account can fill the disk with drafts");
-  return warnings;
-}
-
-Errors check_secrets(const Config& config, const Secrets& secrets, bool production) {
-  Errors errors;
-  const auto variable = [&](bool holds, std::string name, std::string allowed) {
-    if (!holds) errors.push_back({"environment", std::move(name), "", std::move(allowed)});
-  };
-  const auto setting = [&](bool holds, std::string_view key, std::string allowed) {
-    if (!holds)
-      errors.push_back(
-          {"--production", std::string{key}, value_of(config, key), std::move(allowed)});
-  };
-  variable(!config.payments.uses_stripe() || secrets.stripe_key, "STRIPE_KEY",
-           "must be set: payments.gateway is " + config.payments.gateway);
-  variable(!config.cluster.is_on() || secrets.jwt_key, "JWT_KEY",
-           "must be set, and the same on all nodes of a cluster: it signs sessions and "
-           "authenticates peers");
-  if (config.payments.uses_stripe() && secrets.stripe_key)
-    for (auto& fault : faults_of_stripe_key(config, *secrets.stripe_key, production))
-      errors.push_back(std::move(fault));
-  for (const std::string& secret : secrets.stripe_webhook_secrets)
-    variable(!config.payments.uses_stripe() || (secret.starts_with("whsec_") && secret != "whsec_"),
-             "STRIPE_WEBHOOK_SECRET",
-             "must be the endpoint's signing secret, whsec_..., or several separated by commas");
-  constexpr std::size_t data_key_bytes_min = 32;
-  for (const std::string& key : secrets.data_keys)
-    variable(key.size() >= data_key_bytes_min, "USHER_DATA_KEY",
-             "must have 32 bytes or more, such as the output of `openssl rand -hex 32`, or be "
-             "several such keys separated by commas");
-  if (!production) return errors;
-
-  if (!secrets.jwt_key)
-    variable(config.cluster.is_on(), "JWT_KEY",
-             "must be set: with --production no development key is made");
-  else
-    variable(secrets.jwt_key->size() >= jwt_key_bytes_min, "JWT_KEY",
-             "must have 32 bytes or more, such as the output of `openssl rand -hex 32`");
-  variable(!secrets.operator_token || secrets.operator_token->size() >= operator_token_bytes_min,
-           "USHER_OPERATOR_TOKEN", "must have 16 bytes or more");
-  setting(config.auth.cookie_secure, "auth.cookie_secure",
-          "must be true: sessions would cross the network in the clear");
-  setting(config.auth.token_ttl_ms > 0, "auth.token_ttl",
-          "must not be none: a stolen session would never expire");
-  setting(config.payments.gateway != "sandbox", "payments.gateway",
-          "must not be sandbox: it takes no money");
-  setting(config.payments.gateway == "sandbox" ||
-              config.payments.stripe_base_url.starts_with("https://"),
-          "payments.stripe_base_url", "must be https: it carries STRIPE_KEY");
-  return errors;
 }
 
 }  // namespace usher

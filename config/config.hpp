@@ -20,6 +20,7 @@
 namespace usher {
 
 struct ServerSettings {
+  std::string profile = "shop";  // or rehearsal, demo, course
   std::string listen = "127.0.0.1:3000";
   std::size_t io_threads = 0;  // 0: one per core
   std::vector<std::string> trusted_proxies;
@@ -55,58 +56,46 @@ struct LimitSettings {
   std::size_t json_depth_max = 32;
 };
 
-struct ApiSettings {
-  bool strict = true;
-  bool metrics_public = true;
-};
-
 struct AuthSettings {
   std::string cookie_name = "express:sess";
-  bool cookie_secure = false;
-  std::string cookie_samesite = "lax";            // lax, strict, or off: not sent
-  std::int64_t token_ttl_ms = 30LL * 86'400'000;  // 0: tokens never end
-  std::int64_t sign_out_delay_ms_max = 5'000;     // 0: nobody is looked up
-  bool check_origin = true;
+  std::string cookie_samesite = "lax";  // or strict
+  std::int64_t token_ttl_ms = 30LL * 86'400'000;
+  std::int64_t sign_out_delay_ms_max = 5'000;
   std::vector<std::string> origins;
 };
 
 struct AccountSettings {
-  std::size_t password_length_min = 4;
-  std::size_t password_length_max = 20;
-  std::size_t scrypt_n = 16'384;
+  std::size_t password_length_min = 10;
+  std::size_t password_length_max = 128;
+  std::size_t scrypt_n = 65'536;
   std::size_t scrypt_r = 8;
   std::size_t scrypt_p = 1;
   std::size_t password_workers = 0;  // 0: sized from the machine
   std::size_t password_queue_max = 10'000;
   std::int64_t password_wait_ms_max = 15'000;
-  bool sellers_need_approval = false;
   bool single_venue = false;
-  bool refuse_common_passwords = false;
-  bool invitation_needs_address = false;
-  std::int64_t recent_sign_in_ms = 0;          // 0: any session will do
-  std::size_t unapproved_invitations_max = 0;  // a day; 0, also in the next: no such limit
-  std::size_t unapproved_bytes_max = 0;
+  std::int64_t recent_sign_in_ms = 15 * 60'000;
+  std::size_t unapproved_invitations_max = 5;  // a day, like the next
+  std::size_t unapproved_bytes_max = 32 << 20;
 };
 
 struct TicketSettings {
   std::size_t title_length_max = 200;
-  std::string titles = "readable";   // or any
   std::int64_t price_minor_max = 0;  // 0: depends on the currency
-  bool transfer_needs_confirmation = false;
 };
 
 struct OrderSettings {
   std::int64_t lifetime_ms = 15 * 60'000;
-  std::size_t live_per_buyer_max = 10;  // 0, also in the next two: no such limit
-  std::size_t unpaid_places_max = 0;
+  std::size_t live_per_buyer_max = 10;
+  std::size_t unpaid_places_max = 50;
   std::size_t guest_places_max = 100;
-  std::size_t repeated_holds_max = 0;
+  std::size_t repeated_holds_max = 20;
   std::int64_t repeat_window_ms = 86'400'000;
   std::int64_t answers_kept_ms = std::int64_t{365} * 86'400'000;
 };
 
 struct ShowSettings {
-  std::size_t per_account_max = 0;  // 0: no such limit
+  std::size_t per_account_max = 1'000;
   std::size_t inventory_bytes_max = 256 << 20;
 };
 
@@ -114,7 +103,7 @@ struct ShowSettings {
 inline constexpr int stripe_attempts_max = 3;
 
 struct PaymentSettings {
-  std::string gateway = "sandbox";  // sandbox, stripe_intents, stripe
+  std::string gateway = "auto";  // until apply_facts() has chosen one
   std::string currency = "usd";
   bool hundredths = false;
   std::string stripe_base_url = "https://api.stripe.com";
@@ -131,7 +120,6 @@ struct PaymentSettings {
   std::int64_t look_up_lag_ms = 3'600'000;
   std::int64_t let_go_after_ms = 2 * 60'000;
   std::int64_t gateway_key_life_ms = 23LL * 3'600'000;
-  std::string amounts = "checked";   // or any
   std::size_t amount_minor_min = 0;  // 0: what the gateway documents
   std::string stripe_ca_file;
   std::int64_t calls_per_second = 0;  // 0: depends on the gateway
@@ -140,7 +128,6 @@ struct PaymentSettings {
   bool connect = false;
   std::string connect_country = "us";
   std::int64_t platform_fee_basis_points = 0;
-  bool hold_payouts = false;
   std::int64_t payout_delay_ms = 3LL * 86'400'000;
   std::int64_t payout_every_ms = 10 * 60'000;
   std::int64_t invoice_every_ms = 2'000;
@@ -151,7 +138,7 @@ struct PaymentSettings {
   std::int64_t reconcile_every_ms = 86'400'000;
   std::int64_t reconcile_window_ms = 35LL * 86'400'000;
 
-  [[nodiscard]] bool uses_stripe() const { return gateway != "sandbox"; }
+  [[nodiscard]] bool uses_stripe() const { return gateway.starts_with("stripe"); }
 };
 
 struct JournalSettings {
@@ -263,15 +250,14 @@ struct ArchiveSettings {
 };
 
 struct HealthSettings {
-  std::int64_t every_ms = 0;  // 0: only when the operator asks
+  std::int64_t every_ms = 10 * 60'000;
 };
 
-struct RateSettings {  // 0: no such limit
-  std::size_t requests_per_second_per_client = 0;
-  std::size_t signins_per_minute_per_client = 600;
-  std::size_t signups_per_minute_per_client = 600;
+struct RateSettings {
+  std::size_t requests_per_second_per_client = 200;
+  std::size_t signins_per_minute_per_client = 30;
+  std::size_t signups_per_minute_per_client = 10;
   std::size_t links_per_minute_per_client = 600;
-  bool count_by_proof = false;
   std::size_t signin_failures_free = 5;
   std::int64_t signin_pause_ms_max = 15 * 60'000;
 };
@@ -305,7 +291,6 @@ struct Config {
   ServerSettings server;
   TlsSettings tls;
   LimitSettings limits;
-  ApiSettings api;
   AuthSettings auth;
   AccountSettings accounts;
   TicketSettings tickets;
@@ -328,8 +313,17 @@ struct Config {
   HealthSettings health;
   RateSettings rate;
   ClusterSettings cluster;
-  std::vector<std::string> warnings;  // about deprecated keys; logged at start-up
-  bool has_chosen_currency = false;   // the file or a flag has named one
+  bool has_chosen_currency = false;  // the file or a flag has named one
+  bool is_live = false;              // it takes real money; set by apply_facts()
+
+  // The course's profile also sets some limits to 0 for "none", which no file can do.
+  [[nodiscard]] bool is_course() const { return server.profile == "course"; }
+  [[nodiscard]] bool has_secure_cookies() const {
+    return server.public_url.empty() ? tls.is_on() : server.public_url.starts_with("https://");
+  }
+  [[nodiscard]] bool sellers_need_approval() const {
+    return is_live || accounts.single_venue || server.profile == "rehearsal";
+  }
 };
 
 // One thing that is wrong, for the person who wrote it.
@@ -393,14 +387,5 @@ struct Secrets {
 // Describes invisible bytes in JWT_KEY. They are kept, because existing sessions and peers use
 // them.
 [[nodiscard]] std::optional<std::string> jwt_key_warning(const Secrets& secrets);
-
-// One line for each guard that config/production.toml turns on and this configuration leaves off.
-[[nodiscard]] std::vector<std::string> guards_left_off(const Config& config);
-
-// What the gateway and a cluster need and, with `production`, what a node that faces strangers
-// needs: JWT_KEY of at least 32 bytes, secure cookies, tokens that end, a gateway that takes real
-// money.
-[[nodiscard]] std::vector<ConfigError> check_secrets(const Config& config, const Secrets& secrets,
-                                                     bool production);
 
 }  // namespace usher

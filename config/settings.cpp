@@ -78,6 +78,10 @@ Setting list(Named n, bool (*is_valid)(std::string_view), std::string_view form,
 
 std::vector<Setting> all_settings() {
   return {
+      choice(SETTING(server, profile), {"shop", "rehearsal", "demo", "course"},
+             "Only shop can take real money. rehearsal: sellers need approval, as in a live shop. "
+             "demo: the sandbox may listen beyond loopback. course: likewise, and the API answers "
+             "as the course's clients expect, without a shop's limits."),
       text(SETTING(server, listen), is_host_port, "HOST:PORT, such as 127.0.0.1:3000 or [::1]:3000",
            "HTTP listen address. Port 0 picks a free port and prints it."),
       count(SETTING(server, io_threads), 0, 256,
@@ -89,7 +93,7 @@ std::vector<Setting> all_settings() {
       text(SETTING(server, public_url), is_public_url,
            "a URL without a path, such as https://tickets.example.com, or empty",
            "Where users reach the shop, for links in mail, calendars and page metadata. Required "
-           "with mail.smtp_url."),
+           "with mail.smtp_url. With https, cookies are sent over HTTPS only."),
       duration(SETTING(server, shutdown_time_ms), 0, 10 * minute,
                "After SIGTERM, how long requests in flight have to finish."),
 
@@ -144,28 +148,14 @@ std::vector<Setting> all_settings() {
       count(SETTING(limits, json_depth_max), 2, 1'000,
             "Maximum nesting depth of JSON arrays and objects. Over the limit: 400."),
 
-      flag(SETTING(api, strict),
-           "true: errors include a `code`, an unknown method gets 405, and a non-JSON or "
-           "compressed body gets 415. false (for the course's clients): no code, 404, and such a "
-           "body is treated as {}."),
-      flag(SETTING(api, metrics_public),
-           "Serve GET /metrics without authentication. false: require the operator token; use this "
-           "when no proxy restricts access."),
-
       text(SETTING(auth, cookie_name), is_cookie_name, "1 to 64 visible characters except =;,\"",
            "Name of the session cookie. Existing web clients expect the default."),
-      flag(SETTING(auth, cookie_secure), "Send the cookie over HTTPS only."),
-      choice(SETTING(auth, cookie_samesite), {"lax", "strict", "off"},
+      choice(SETTING(auth, cookie_samesite), {"lax", "strict"},
              "SameSite attribute of the session cookie, which stops other sites from using the "
-             "session. off: omit the attribute."),
-      row(SETTING(auth, token_ttl_ms), Unit::duration_or_none, minute, 3'650 * day,
-          "Session lifetime. none: sessions never expire."),
-      row(SETTING(auth, sign_out_delay_ms_max), Unit::duration_or_none, 100, 5'000,
-          "Maximum delay until every node rejects the tokens of an account that signed out. none: "
-          "no revocation check; tokens stay valid until they expire."),
-      flag(SETTING(auth, check_origin),
-           "Reject cross-origin browser writes with 403. Non-browser clients send no Origin header "
-           "and are not affected."),
+             "session."),
+      duration(SETTING(auth, token_ttl_ms), minute, 3'650 * day, "Session lifetime."),
+      duration(SETTING(auth, sign_out_delay_ms_max), 100, 5'000,
+               "Maximum delay until every node rejects the tokens of an account that signed out."),
       list(SETTING(auth, origins), is_origin,
            "origins as browsers send them, such as \"https://shop.example\"",
            "Additional origins allowed to call the API with the user's session (CORS). Use other "
@@ -186,69 +176,56 @@ std::vector<Setting> all_settings() {
       duration(SETTING(accounts, password_wait_ms_max), 100, 10 * minute,
                "Maximum wait in the hashing queue, estimated from recent jobs. Over the limit: an "
                "immediate 503, with Retry-After set to the queue's drain time."),
-      flag(SETTING(accounts, sellers_need_approval),
-           "Only an organisation that the operator has approved can publish a show or list a "
-           "ticket, and only under its approved name. Resales need no approval."),
       flag(SETTING(accounts, single_venue),
            "The shop sells only the shows of the venue that owns its Stripe account. An operator "
            "founds the venue's organisation, which needs no approval. Nobody else can sell, "
            "except that buyers can resell."),
-      flag(SETTING(accounts, refuse_common_passwords),
-           "Refuse a new password that is common or easy to guess, by the lists of zxcvbn."),
-      flag(SETTING(accounts, invitation_needs_address),
-           "Only the account with the invited address can accept an invitation. If the shop sends "
-           "mail, that address must be confirmed."),
-      duration(SETTING(accounts, recent_sign_in_ms), 0, 30 * day,
-               "How recently a member must have signed in to grant access or to open the payout "
-               "settings. 0: any session will do."),
-      count(SETTING(accounts, unapproved_invitations_max), 0, 1'000'000,
+      duration(SETTING(accounts, recent_sign_in_ms), second, 30 * day,
+               "How recently a member or operator must have signed in to grant access or to "
+               "redirect money."),
+      count(SETTING(accounts, unapproved_invitations_max), 1, 1'000'000,
             "Invitations that one caller may send a day for organisations that wait for approval, "
-            "on each node. Over the limit: 429. 0: unlimited."),
-      bytes(SETTING(accounts, unapproved_bytes_max), 0, 1'024 * gib,
+            "on each node. Over the limit: 429."),
+      bytes(SETTING(accounts, unapproved_bytes_max), 1, 1'024 * gib,
             "Bytes of shows, plans and pictures that one caller may store a day for organisations "
-            "that wait for approval, on each node. Over the limit: 429. 0: unlimited."),
+            "that wait for approval, on each node. Over the limit: 429."),
 
       count(SETTING(tickets, title_length_max), 1, 10'000,
             "Maximum title length, in characters. Over the limit: 400."),
-      choice(SETTING(tickets, titles), {"readable", "any"},
-             "readable: a title needs a visible character and must not contain control or "
-             "bidirectional override characters. any: accept every non-empty title."),
       count(SETTING(tickets, price_minor_max), 0, 9'007'199'254'740'991,
             "Highest price, in the currency's smallest unit. 0: 100000000, or more for a currency "
             "whose smallest unit is worth much less than a US cent."),
-      flag(SETTING(tickets, transfer_needs_confirmation),
-           "A transferred ticket shows no code until its new holder has confirmed the account's "
-           "address. If the shop sends no mail, a transfer to an unconfirmed address is refused."),
 
       duration(SETTING(orders, lifetime_ms), 100, 30 * day,
                "Time to pay before a reservation expires."),
 
-      count(SETTING(orders, live_per_buyer_max), 0, 1'000'000,
-            "Maximum active reservations per buyer. Over the limit: 400. 0: unlimited."),
-      count(SETTING(orders, unpaid_places_max), 0, 1'000'000,
+      count(SETTING(orders, live_per_buyer_max), 1, 1'000'000,
+            "Maximum active reservations per buyer. Over the limit: 400."),
+      count(SETTING(orders, unpaid_places_max), 1, 1'000'000,
             "Maximum tickets in all unpaid orders of one buyer, and so also in one order. Over the "
-            "limit: 400. 0: unlimited."),
+            "limit: 400."),
       count(SETTING(orders, guest_places_max), 0, 1'000'000,
             "Maximum tickets in all unpaid orders of the guests at one network address. Over the "
             "limit: 400. 0: every buyer needs an account."),
-      count(SETTING(orders, repeated_holds_max), 0, 1'000,
+      count(SETTING(orders, repeated_holds_max), 1, 1'000,
             "How many orders a buyer may cancel or let expire within repeat_window. Over the "
-            "limit: 429. 0: unlimited."),
+            "limit: 429."),
       duration(SETTING(orders, repeat_window_ms), second, 30 * day,
                "How long an order that was not paid counts towards repeated_holds_max."),
       duration(SETTING(orders, answers_kept_ms), 0, 3'650 * day,
                "How long after a show its buyers' answers and the names on its tickets are erased. "
                "It applies to new answers. 0s: only with the buyer."),
 
-      count(SETTING(shows, per_account_max), 0, 1'000'000,
-            "Maximum drafts and upcoming shows of one account. Over the limit: 409. 0: unlimited."),
+      count(SETTING(shows, per_account_max), 1, 1'000'000,
+            "Maximum drafts and upcoming shows of one account. Over the limit: 409."),
       bytes(SETTING(shows, inventory_bytes_max), 0, 1'024 * gib,
             "Memory for the seats and sales of shows. Beyond it, the shows that were used least "
             "recently are read from disk again when needed."),
 
-      choice(SETTING(payments, gateway), {"sandbox", "stripe_intents", "stripe"},
-             "sandbox accepts test cards and moves no money. stripe_intents uses Stripe's "
-             "PaymentIntents and needs STRIPE_KEY. stripe uses the Charges API and is deprecated."),
+      choice(
+          SETTING(payments, gateway), {"auto", "sandbox", "stripe_intents", "stripe"},
+          "auto: Stripe if STRIPE_KEY is set, and otherwise the sandbox, which accepts test cards "
+          "and moves no money. With another value, the start fails unless the key agrees."),
       text(SETTING(payments, currency), is_currency,
            "the lower-case ISO 4217 code of a currency with 0, 2 or 3 decimals, such as usd",
            "Currency of all prices. Fixed when the data directory is created; a different value is "
@@ -302,11 +279,8 @@ std::vector<Setting> all_settings() {
       duration(SETTING(payments, gateway_key_life_ms), 10, 365 * day,
                "How long the gateway retains an idempotency key, minus a margin for clock skew. "
                "Older payments are never retried, only looked up or settled manually."),
-      choice(SETTING(payments, amounts), {"checked", "any"},
-             "checked: reject a ticket price that the gateway cannot charge. any: accept the price "
-             "and let the gateway reject the payment."),
       count(SETTING(payments, amount_minor_min), 0, 9'007'199'254'740'991,
-            "Minimum price when payments.amounts is checked, in the currency's smallest unit. 0: "
+            "Minimum price, in the currency's smallest unit. 0: "
             "the gateway's documented minimum for the currency."),
       text(SETTING(payments, stripe_ca_file), is_one_line, "the path of a PEM file, or empty",
            "Certificates to trust for payments.stripe_base_url. Empty: the system's."),
@@ -321,15 +295,13 @@ std::vector<Setting> all_settings() {
                "Largest difference between a Stripe event's signature time and this node's clock. "
                "Events need STRIPE_WEBHOOK_SECRET."),
       flag(SETTING(payments, connect),
-           "Pay sellers through Stripe Connect. Otherwise the shop's account keeps the money."),
+           "Pay sellers through Stripe Connect, after payments.payout_delay. Otherwise the shop's "
+           "account keeps the money."),
       text(SETTING(payments, connect_country), is_country,
            "a lower-case ISO 3166 country code, such as us",
            "Country of a seller who names none during onboarding."),
       count(SETTING(payments, platform_fee_basis_points), 0, 10'000,
             "The shop's share of each sale with payments.connect, rounded down. 100 is 1%."),
-      flag(SETTING(payments, hold_payouts),
-           "With payments.connect, hold the proceeds of new sales and transfer them after "
-           "payments.payout_delay. Otherwise Stripe pays the seller with each payment."),
       duration(SETTING(payments, payout_delay_ms), 0, 3'650 * day,
                "How long held proceeds wait after the show's end, or after a standalone sale."),
       duration(SETTING(payments, payout_every_ms), 0, 30 * day,
@@ -340,11 +312,10 @@ std::vector<Setting> all_settings() {
       duration(SETTING(payments, holding_limit_ms), second, 3'650 * day,
                "How long Stripe lets the shop hold a payee's money. The operator is warned after "
                "five sixths of this time. Nothing is released automatically."),
-      count(SETTING(payments, declines_per_buyer_max), 0, 10'000,
-            "Declined cards per buyer within payments.decline_window. Further payments get 429. 0: "
-            "no limit."),
-      count(SETTING(payments, declines_per_address_max), 0, 10'000,
-            "The same limit per client address. 0: no limit."),
+      count(SETTING(payments, declines_per_buyer_max), 1, 10'000,
+            "Declined cards per buyer within payments.decline_window. Further payments get 429."),
+      count(SETTING(payments, declines_per_address_max), 1, 10'000,
+            "The same limit per client address."),
       duration(SETTING(payments, decline_window_ms), second, 7 * day,
                "How long a declined card counts towards these limits."),
       duration(SETTING(payments, reconcile_every_ms), 0, 30 * day,
@@ -482,7 +453,7 @@ std::vector<Setting> all_settings() {
            "an address, such as help@example.com, or empty",
            "Where replies go. Empty: to the shop's contact address, or else to the sender."),
       text(SETTING(mail, folder), is_one_line, "a path, or empty",
-           "Without smtp_url, write mail here as .eml files. Ignored with --production."),
+           "Without smtp_url, write mail here as .eml files."),
       duration(SETTING(mail, timeout_ms), 100, 10 * minute, "Time limit for sending one mail."),
       count(SETTING(mail, workers), 1, 32, "Mails that are rendered and sent at once."),
       count(SETTING(mail, per_address_max), 1, 1'000'000,
@@ -528,31 +499,25 @@ std::vector<Setting> all_settings() {
                "Delete a chain that has not been written for this long, unless it holds more "
                "events than the current one."),
 
-      duration(SETTING(health, every_ms), 0, day,
+      duration(SETTING(health, every_ms), 100, day,
                "How often to try Stripe, the mail server and the public URL, and to log what is "
-               "wrong. 0: only for `usher doctor`."),
+               "wrong."),
 
       count(
-          SETTING(rate, requests_per_second_per_client), 0, 1'000'000,
+          SETTING(rate, requests_per_second_per_client), 1, 1'000'000,
           "Request rate limit per client address; static files are exempt. Over the limit, the API "
-          "returns 429 with Retry-After and pages omit the preloaded ticket list. 0: unlimited."),
-      count(SETTING(rate, signins_per_minute_per_client), 0, 1'000'000,
-            "Sign-in rate limit per client address. Over the limit: 429 with Retry-After. 0: "
-            "unlimited."),
-      count(SETTING(rate, signups_per_minute_per_client), 0, 1'000'000,
-            "Sign-up rate limit per client address. Over the limit: 429 with Retry-After. 0: "
-            "unlimited."),
-      count(SETTING(rate, links_per_minute_per_client), 0, 1'000'000,
+          "returns 429 with Retry-After and pages omit the preloaded ticket list."),
+      count(SETTING(rate, signins_per_minute_per_client), 1, 1'000'000,
+            "Sign-in rate limit per client address. Over the limit: 429 with Retry-After."),
+      count(SETTING(rate, signups_per_minute_per_client), 1, 1'000'000,
+            "Sign-up rate limit per client address. Over the limit: 429 with Retry-After."),
+      count(SETTING(rate, links_per_minute_per_client), 1, 1'000'000,
             "Rate limit per client address for requests of a mailed sign-in link. Over the limit: "
-            "429 with Retry-After. 0: unlimited."),
-      flag(SETTING(rate, count_by_proof),
-           "Visitors, guests and unconfirmed accounts share the allowances of their network, while "
-           "whoever has confirmed an address or paid is counted alone. See "
-           "docs/reference/allowances.md."),
-      count(SETTING(rate, signin_failures_free), 0, 1'000'000,
+            "429 with Retry-After."),
+      count(SETTING(rate, signin_failures_free), 1, 1'000'000,
             "Failed sign-ins allowed per account (four times as many per address) before backoff "
             "starts: 429 for 1s, doubling each time. An address that has signed in to the account "
-            "before is exempt. 0: no backoff."),
+            "before is exempt."),
       duration(SETTING(rate, signin_pause_ms_max), 1'000, day,
                "Maximum backoff after failed sign-ins."),
 
@@ -646,8 +611,6 @@ std::string Setting::allowed() const {
       return range("a size", size_text);
     case Unit::duration:
       return range("a duration", duration_text);
-    case Unit::duration_or_none:
-      return range("none, or a duration", duration_text);
     case Unit::list:
       return "a list of " + std::string{form};
     case Unit::text:

@@ -16,11 +16,10 @@
 namespace usher {
 
 enum class Unit : std::uint8_t {
-  flag,              // true, false
-  count,             // a whole number
-  bytes,             // "64KiB", or a whole number of bytes
-  duration,          // "15m"
-  duration_or_none,  // "15m", or "none" (0)
+  flag,      // true, false
+  count,     // a whole number
+  bytes,     // "64KiB", or a whole number of bytes
+  duration,  // "15m"
   text,
   list,  // of text
 };

@@ -31,7 +31,6 @@ std::optional<std::int64_t> number_in(const Setting& setting, const RawValue& va
     case Unit::bytes:
       if (number) return *number;
       return text ? parse_size_bytes(*text) : std::nullopt;
-    case Unit::duration_or_none:
     case Unit::duration:  // a bare number would leave its unit to guessing
       return text ? parse_duration_ms(*text) : std::nullopt;
     default:
@@ -60,8 +59,6 @@ std::string number_text(const Setting& setting, Number value) {
   switch (setting.unit) {
     case Unit::bytes:
       return in_quotes(size_text(number));
-    case Unit::duration_or_none:
-      return in_quotes(number == 0 ? "none" : duration_text(number));
     case Unit::duration:
       return in_quotes(duration_text(number));
     default:
@@ -90,13 +87,9 @@ bool assign(Config& config, const Setting& setting, const RawValue& value) {
   // A numeric choice needs no quotes.
   if (const auto* digits = std::get_if<std::int64_t>(&value); digits && !setting.choices.empty())
     return assign(config, setting, std::to_string(*digits));
-  const bool is_none = setting.unit == Unit::duration_or_none &&
-                       std::holds_alternative<std::string>(value) &&
-                       std::get<std::string>(value) == "none";
   const auto set_number = [&](auto& field) {
-    const std::optional<std::int64_t> number =
-        is_none ? std::int64_t{0} : number_in(setting, value);
-    if (!number || (!is_none && (*number < setting.min || *number > setting.max))) return false;
+    const std::optional<std::int64_t> number = number_in(setting, value);
+    if (!number || *number < setting.min || *number > setting.max) return false;
     field = static_cast<std::remove_reference_t<decltype(field)>>(*number);
     return true;
   };
@@ -189,7 +182,6 @@ std::string render_toml(const Config& config) {
       {"server", "HTTP server."},
       {"tls", "HTTPS. Set both cert and key, or neither."},
       {"limits", "Resource limits for clients."},
-      {"api", "API behaviour."},
       {"auth", "Sessions. The signing key comes from the environment: JWT_KEY."},
       {"accounts", "Passwords."},
       {"tickets", "Ticket validation."},

@@ -62,16 +62,6 @@ WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway) {
   return rules;
 }
 
-void settle_mail_settings(Config& config, bool production) {
-  if (production) config.mail.folder.clear();
-  if (!production || !config.mail.enabled) return;
-  if (!config.mail.is_on())
-    config.warnings.emplace_back(
-        "mail.smtp_url is not set: no mail is sent, and passwords cannot be reset");
-  else if (config.mail.from == MailSettings{}.from)
-    config.warnings.emplace_back("mail.from is not set: most mail servers will refuse the sender");
-}
-
 struct Customers::Impl {
   Impl(const Config& settings, const Secrets& keys, Node& node)
       : config(settings),

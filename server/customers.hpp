@@ -20,9 +20,6 @@ struct FeedRecord;
 
 namespace usher::cli {
 
-// Disables the development folder in production, and warns there if no mail is sent.
-void settle_mail_settings(Config& config, bool production);
-
 [[nodiscard]] MailTransportOptions transport_options(const Config& config, const Secrets& secrets);
 [[nodiscard]] WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway);
 

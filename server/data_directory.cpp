@@ -74,37 +74,34 @@ std::string why_not_there(const fs::path& data, const fs::path& backups) {
   return why_no_backups(backups);
 }
 
-DataDirectory look_at(const fs::path& data, StoreExpected expected, bool has_peers) {
-  std::error_code ignored;
+std::string why_not_to_serve(const fs::path& data, bool expects_store, bool has_peers) {
   if (RocksdbStore::is_there(data)) return {};
-  if (auto fault = fault_of_new_store(data); !fault.empty()) return {true, std::move(fault)};
+  if (auto fault = fault_of_new_store(data); !fault.empty()) return fault;
   if (const auto foreign = foreign_file_in(data); !foreign.empty())
-    return {true, "there is no store in " + data.string() + ", but it contains other files: " +
-                      foreign + ". A new store requires a missing or empty directory"};
+    return "there is no store in " + data.string() + ", but it contains other files: " + foreign +
+           ". A new store requires a missing or empty directory";
   const auto mark = mark_of(data);
   const bool was_served = !mark.empty();
-  if (expected == StoreExpected::no && !was_served) return {};
-  if (expected == StoreExpected::if_served_before && !was_served) return {};
+  if (!expects_store && !was_served) return {};
   const std::string missing =
       "there is no store in " + data.string() +
       (was_served ? ", but one was served from there before (" + mark.string() + " records this)"
                   : ", but one is expected");
-  if (expected == StoreExpected::no && has_peers)
-    return {false, missing +
-                       ": starting empty, as after a lost disk. If the disk is just not mounted, "
-                       "stop the node and mount it"};
-  if (expected == StoreExpected::no)
-    return {false, missing +
-                       ": starting an empty market. If this is unintended, stop the node, then "
-                       "mount the disk or restore a backup with `usher restore`"};
-  const std::string to_go_on =
-      expected == StoreExpected::yes ? "leave out --expect-data" : "delete " + mark.string();
+  const std::string to_go_on = expects_store ? "leave out --expect-data"
+                                             : "run `usher announce " + data.string() + " --empty`";
   if (has_peers)
-    return {true, missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
-                      ", restart the node, and run `usher cluster replace` against another node, "
-                      "or `usher cluster add` if this one was removed (docs/operating/cluster.md)"};
-  return {true, missing + ". Is the disk mounted? `usher restore` recreates the directory from a " +
-                    "backup; to start an empty market, " + to_go_on};
+    return missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
+           ", restart the node, and run `usher cluster replace` against another node, "
+           "or `usher cluster add` if this one was removed (docs/operating/cluster.md)";
+  return missing + ". Is the disk mounted? `usher restore` recreates the directory from a " +
+         "backup; to start an empty market, " + to_go_on;
+}
+
+std::string forget_store(const fs::path& data) {
+  for (const auto& mark : marks_of(data))
+    if (std::error_code error; fs::exists(mark, error) && !fs::remove(mark, error))
+      return "cannot remove " + mark.string() + ": " + error.message();
+  return {};
 }
 
 std::string remember_store(const fs::path& data) {

@@ -7,18 +7,12 @@
 
 namespace usher::cli {
 
-enum class StoreExpected { no, if_served_before, yes };
-
-struct DataDirectory {
-  bool is_refused = false;
-  std::string remark;  // why, or what the log should say; empty: nothing is odd
-};
-
-// Changes nothing. Refused is also a directory without a store that somebody else's files are in:
-// the name is mistyped, and a store among them would be hard to tell apart again.
-// `has_peers`: what it has lost comes from them, and from no backup.
-[[nodiscard]] DataDirectory look_at(const std::filesystem::path& data, StoreExpected expected,
-                                    bool has_peers);
+// Why a node must not start there; empty if it may. Changes nothing. Refused is also a directory
+// without a store that somebody else's files are in: the name is mistyped, and a store among them
+// would be hard to tell apart again. `has_peers`: what it has lost comes from them, and from no
+// backup.
+[[nodiscard]] std::string why_not_to_serve(const std::filesystem::path& data, bool expects_store,
+                                           bool has_peers);
 
 // What lies beside a data directory and is called after it, as DATA.backups; also of "data/" and
 // ".".
@@ -38,5 +32,7 @@ struct DataDirectory {
 // knows that an empty directory is none. Where it can't be written the words say so: nothing is
 // remembered then.
 [[nodiscard]] std::string remember_store(const std::filesystem::path& data);
+// Removes that mark. Returns the cause of a failure, or nothing.
+[[nodiscard]] std::string forget_store(const std::filesystem::path& data);
 
 }  // namespace usher::cli

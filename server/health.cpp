@@ -38,7 +38,7 @@ void log_item(const http::HealthItem& item) {
 }  // namespace
 }  // namespace health_steps
 
-// The first round waits for the metrics that the node reads just after its start.
+// A live shop's first round waits only for the metrics that the node reads just after its start.
 Health::Health(const Config& config, const Secrets& secrets, Market& market,
                http::CollectFigures figures)
     : config_(config),
@@ -47,7 +47,7 @@ Health::Health(const Config& config, const Secrets& secrets, Market& market,
       call_{market, Principal::the_operator(), config.actors.ask_deadline_ms},
       figures_(std::move(figures)),
       probes_(config, secrets),
-      next_round_(Steady::now() + std::chrono::seconds{2}) {}
+      next_round_(Steady::now() + (config.is_live ? std::chrono::seconds{2} : every_)) {}
 
 http::HealthList Health::present() const {
   http::HealthList list = judge_health(config_, secrets_, figures_(), call_.market.now());
@@ -114,7 +114,7 @@ void Health::list(bool is_fresh, const Callback<http::HealthList>& done) {
 }
 
 void Health::look() {
-  if (every_.count() == 0 || Steady::now() < next_round_.load()) return;
+  if (Steady::now() < next_round_.load()) return;
   next_round_ = Steady::now() + every_;
   run(/*is_thorough=*/false, [this](const Answered<http::HealthList>& found) {
     if (!found || probes_.is_aborted()) return;

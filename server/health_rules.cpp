@@ -49,7 +49,7 @@ std::string time_text(std::int64_t seconds) {
 
 Item card_form(const Shop& shop) {
   if (!shop.config.payments.uses_stripe())
-    return {"card_form", warning, "Payments are pretend, because payments.gateway is sandbox.",
+    return {"card_form", warning, "Payments are pretend, because STRIPE_KEY is not set.",
             "To take money, follow docs/operating/deployment.md."};
   if (shop.config.payments.stripe_publishable_key.empty())
     return {"card_form", failed, "The page has no card form, so buyers cannot pay there.",

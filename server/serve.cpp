@@ -22,13 +22,16 @@
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
+#include "config/facts.hpp"
 #include "http/routes/page.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "server/archive_options.hpp"
 #include "server/data_directory.hpp"
+#include "server/key_fingerprints.hpp"
 #include "server/label.hpp"
 #include "server/page_folder.hpp"
+#include "server/service_probes.hpp"
 #include "server/settings.hpp"
 #include "server/settings_check.hpp"
 #include "server/shop.hpp"
@@ -121,14 +124,10 @@ struct Checked {
 tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machine& machine) {
   auto sized = size_to(arguments.config, machine);
   if (!sized) return tl::unexpected{Fault{sized.error()}};
-  settle_mail_settings(sized->config, arguments.production);
-  if (arguments.production)
-    for (std::string& warning : guards_left_off(sized->config))
-      sized->config.warnings.push_back(std::move(warning));
   const Config& config = sized->config;
   auto secrets = secrets_from_environment();
   if (!secrets) return tl::unexpected{Fault{to_text(secrets.error()), exit_usage}};
-  auto wrong = check_secrets(config, *secrets, arguments.production);
+  auto wrong = apply_facts(sized->config, *secrets, arguments.production);
   if (wrong.empty()) wrong = check_here(config, arguments.data, arguments.backups);
   if (!wrong.empty()) return tl::unexpected{Fault{to_text(wrong), exit_usage}};
   if (!config.archive.url.empty())
@@ -157,15 +156,23 @@ void log_start(const ServeArguments& arguments, const Sized& sized) {
 
 // Whether the directory is the one that was meant, and one that a node may serve by itself.
 tl::expected<void, std::string> check_directory(const ServeArguments& arguments) {
-  const auto expected = arguments.expect_data  ? StoreExpected::yes
-                        : arguments.production ? StoreExpected::if_served_before
-                                               : StoreExpected::no;
-  const auto directory = look_at(arguments.data, expected, arguments.config.cluster.is_on());
-  if (directory.is_refused) return tl::unexpected{directory.remark};
+  if (auto why =
+          why_not_to_serve(arguments.data, arguments.expect_data, arguments.config.cluster.is_on());
+      !why.empty())
+    return tl::unexpected{std::move(why)};
   if (!arguments.config.cluster.is_on())
     if (const auto why = why_not_alone(arguments.data)) return tl::unexpected{*why};
-  if (!directory.remark.empty()) log::warn(directory.remark);
   return {};
+}
+
+// A shop must be able to open its doors while Stripe is down, so only a refusal stops the start.
+bool is_stripe_key_refused(const Config& config, const Secrets& secrets) {
+  if (!config.payments.uses_stripe()) return false;
+  const ProbeAnswer answer = ServiceProbes{config, secrets}.try_stripe_key();
+  if (answer && answer->status == 401) return true;
+  if (!answer || answer->status != 200)
+    log::warn("could not confirm STRIPE_KEY with Stripe", {{"why", outcome_of(answer)}});
+  return false;
 }
 
 // Nodes of a cluster write the same. With logs of one length all would flush and compact at the
@@ -263,10 +270,16 @@ int serve(const ServeArguments& arguments) {
   auto checked = check(arguments, machine);
   if (!checked) return fail(checked.error().why, checked.error().status);
   const Config& config = checked->sized.config;
+  if (is_stripe_key_refused(config, checked->secrets))
+    return fail("Stripe refuses STRIPE_KEY: set it to the secret key from Stripe's dashboard",
+                exit_usage);
+  if (arguments.only_checks) {
+    log::stop();
+    return print_only("The settings and secrets are complete.\n");
+  }
   log_start(arguments, checked->sized);
-  for (const auto& warning : config.warnings) log::warn(warning);
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
-  if ((arguments.production || !config.archive.url.empty()) && checked->secrets.data_keys.empty())
+  if (!config.archive.url.empty() && checked->secrets.data_keys.empty())
     log::warn("USHER_DATA_KEY is not set: whoever gets a backup or the archive can forge tickets");
   if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
@@ -277,6 +290,9 @@ int serve(const ServeArguments& arguments) {
   UnfinishedDirectory unfinished{arguments.data};
   const auto open = open_shop(*checked, clock, arguments.data, unfinished);
   if (!open) return fail(open.error());
+  const KeyFingerprints fingerprints{arguments.data, checked->secrets, open->key};
+  if (const auto changed = fingerprints.unannounced_changes(*open->journal); !changed.empty())
+    return fail(changed, exit_usage);
   look_at_clock(clock, *open->journal);
   const auto gateway = make_gateway(config, checked->secrets);
   if (const auto fault = fault_of_prices(config, gateway->limits()))
@@ -325,6 +341,10 @@ int serve(const ServeArguments& arguments) {
     return fail(started.error());
   }
   unfinished.completed();
+  if (const auto kept = fingerprints.remember(); !kept) {
+    (void)shop.stop();
+    return fail(kept.error());
+  }
   if (const auto not_remembered = remember_store(arguments.data); !not_remembered.empty())
     log::warn(not_remembered);
   log::info(is_alone ? "ready" : "listening, and ready when this node has joined its cluster",

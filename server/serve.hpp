@@ -17,6 +17,7 @@ struct ServeArguments {
   std::filesystem::path backups;  // where `usher backup --node` puts them
   bool production = false;
   bool expect_data = false;  // refuse to start where no store is
+  bool only_checks = false;  // stop after the checks that need no store
 };
 // Runs a node until SIGTERM or SIGINT. 3: the journal failed, restart me.
 int serve(const ServeArguments& arguments);

@@ -21,6 +21,7 @@ class ServiceProbes {
   };
   // Blocks. One thread. See StripeProbe::run() for `is_thorough`.
   [[nodiscard]] Results run(bool is_thorough);
+  [[nodiscard]] ProbeAnswer try_stripe_key() const { return stripe_.try_key(); }
   // Ends the present run and later ones within about a second. Any thread.
   void abort();
   [[nodiscard]] bool is_aborted() const { return is_aborted_; }

@@ -58,12 +58,9 @@ MarketOptions runtime_options(const Config& config) {
                    .repeated_holds_max = config.orders.repeated_holds_max,
                    .repeat_window_ms = config.orders.repeat_window_ms,
                    .shows_per_account_max = config.shows.per_account_max,
-                   .transfer_needs_confirmation =
-                       config.tickets.transfer_needs_confirmation && config.mail.is_on(),
-                   .sellers_need_approval =
-                       config.accounts.sellers_need_approval || config.accounts.single_venue,
+                   .sellers_need_approval = config.sellers_need_approval(),
                    .guest_places_max = config.orders.guest_places_max,
-                   .counts_by_proof = config.rate.count_by_proof,
+                   .counts_by_proof = !config.is_course(),
                    .can_prove = config.mail.is_on(),
                    .answers_kept_ms = config.orders.answers_kept_ms,
                    .is_venue = config.accounts.single_venue};
@@ -80,7 +77,7 @@ MarketOptions runtime_options(const Config& config) {
   options.challenge_ms = config.payments.challenge_time_ms;
   options.payouts = config.payments.connect;
   options.fee_basis_points = config.payments.platform_fee_basis_points;
-  options.holds_payouts = config.payments.hold_payouts;
+  options.holds_payouts = true;
   options.payout_delay_ms = config.payments.payout_delay_ms;
   options.job_ms_max = config.actors.job_time_ms_max;
   options.scheduler_threads = config.actors.scheduler_threads;
@@ -121,8 +118,8 @@ http::FrontOptions front_options(const Config& config) {
   options.io_threads = config.server.io_threads;
   options.trusted_proxies = config.server.trusted_proxies;
   options.stop_time_ms_max = config.server.shutdown_time_ms;
-  options.error_codes = config.api.strict;
-  options.names_methods = config.api.strict;
+  options.error_codes = !config.is_course();
+  options.names_methods = !config.is_course();
   options.tls = {config.tls.cert, config.tls.key};
   options.framing.request_line_bytes_max = from.request_line_bytes_max;
   options.framing.head_bytes_max = from.head_bytes_max;
@@ -166,7 +163,7 @@ static void limit_prices(http::ValidationLimits& prices, const Config& config,
   prices.price_minor_max = config.tickets.price_minor_max;
   if (prices.price_minor_max == 0)
     prices.price_minor_max = default_price_minor_max(currency_of(config));
-  if (config.payments.amounts != "checked") return;
+  if (config.is_course()) return;
   if (amounts.max) prices.price_minor_max = std::min(prices.price_minor_max, amounts.max->minor);
   const auto set_min = static_cast<std::int64_t>(config.payments.amount_minor_min);
   prices.price_minor_min = set_min != 0 ? set_min : amounts.min.minor;
@@ -181,7 +178,7 @@ std::optional<std::string> fault_of_prices(const Config& config, const AmountLim
   if (first <= prices.price_minor_max) return std::nullopt;
   return "no ticket price is valid: the lowest chargeable price is " + std::to_string(first) +
          ", and the highest is " + std::to_string(prices.price_minor_max) +
-         " (tickets.price_minor_max, payments.amount_minor_min, payments.amounts)";
+         " (tickets.price_minor_max, payments.amount_minor_min)";
 }
 
 WebhookOptions webhook_options(const Config& config, const std::string& key) {
@@ -221,34 +218,34 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.auth.token_ttl_ms = config.auth.token_ttl_ms;
   options.auth.sign_out_delay_ms_max = config.auth.sign_out_delay_ms_max;
   options.auth.cookie_name = config.auth.cookie_name;
-  options.auth.cookie_alias = config.api.strict;
-  options.auth.cookie_secure = config.auth.cookie_secure;
+  options.auth.cookie_alias = !config.is_course();
+  options.auth.cookie_secure = config.has_secure_cookies();
   options.auth.cookie_samesite = config.auth.cookie_samesite;
   options.auth.operator_token = secrets.operator_token.value_or("");
   options.validation.password_length_min = config.accounts.password_length_min;
   options.validation.password_length_max = config.accounts.password_length_max;
   options.validation.title_length_max = config.tickets.title_length_max;
-  options.validation.any_title = config.tickets.titles == "any";
-  options.validation.explains_price_notation = config.api.strict;
+  options.validation.any_title = config.is_course();
+  options.validation.explains_price_notation = !config.is_course();
   options.validation.currency = currency_of(config);
   limit_prices(options.validation, config, amounts);
   options.pages.rows_default = config.readers.page_limit_default;
   options.pages.rows_max = config.readers.page_limit_max;
   options.pages.unpaged_rows_max = config.readers.unpaged_limit;
-  options.pages.any_parameters = !config.api.strict;
+  options.pages.any_parameters = config.is_course();
   options.ask_deadline_ms = config.actors.ask_deadline_ms;
   options.payment_wait_ms = config.payments.wait_ms;
   options.order_lifetime_ms = config.orders.lifetime_ms;
   options.body.depth_max = config.limits.json_depth_max;
-  options.body.json_only = config.api.strict;
-  options.error_codes = config.api.strict;
-  options.keys_on_every_write = config.api.strict;
-  options.events_have_course_shape = !config.api.strict;
-  options.metrics_are_public = config.api.metrics_public;
+  options.body.json_only = !config.is_course();
+  options.error_codes = !config.is_course();
+  options.keys_on_every_write = !config.is_course();
+  options.events_have_course_shape = config.is_course();
+  options.metrics_are_public = config.is_course();
   const auto requests = static_cast<double>(config.rate.requests_per_second_per_client);
   options.requests = {requests, requests};
   options.sign_ins = per_minute(config.rate.signins_per_minute_per_client);
-  options.origins = {config.auth.check_origin, config.auth.origins};
+  options.origins = {!config.is_course(), config.auth.origins};
   if (!config.server.public_url.empty())
     options.public_url = completed_url(config.server.public_url);
   options.sign_in_pauses.failures_free = config.rate.signin_failures_free;
@@ -264,24 +261,21 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.unapproved_invitations = per_day(config.accounts.unapproved_invitations_max);
   options.unapproved_bytes = per_day(config.accounts.unapproved_bytes_max);
   options.validation.makes_payouts = config.payments.connect;
-  options.validation.refuses_common_passwords = config.accounts.refuse_common_passwords;
-  options.invitation_needs_address = config.accounts.invitation_needs_address;
+  options.validation.refuses_common_passwords = !config.is_course();
   options.second_factor_keys = secrets.data_keys;
   options.second_factor_keys.push_back(options.auth.key);
   options.recent_sign_in_ms = config.accounts.recent_sign_in_ms;
   options.is_venue = config.accounts.single_venue;
-  options.sellers_need_approval = config.accounts.sellers_need_approval || options.is_venue;
+  options.sellers_need_approval = config.sellers_need_approval();
   options.payment_methods = payment_methods(config.payments.methods);
-  options.refuses_unconfirmed_recipients =
-      config.tickets.transfer_needs_confirmation && !config.mail.is_on();
+  options.refuses_unconfirmed_recipients = !config.is_course() && !config.mail.is_on();
   options.gateway = config.payments.gateway;
   if (config.payments.uses_stripe()) options.webhook_secrets = secrets.stripe_webhook_secrets;
   options.webhook_tolerance_ms = config.payments.webhook_tolerance_ms;
   options.connect = config.payments.connect;
   options.connect_country = config.payments.connect_country;
   options.platform_fee_basis_points = config.payments.platform_fee_basis_points;
-  if (config.payments.connect && config.payments.hold_payouts)
-    options.payout_delay_ms = config.payments.payout_delay_ms;
+  if (config.payments.connect) options.payout_delay_ms = config.payments.payout_delay_ms;
   options.holding_limit_ms = config.payments.holding_limit_ms;
   if (config.mail.is_on())
     options.mail_transport = config.mail.smtp_url.empty() ? "folder" : "smtp";
@@ -319,15 +313,11 @@ std::vector<std::string> payment_warnings(const Config& config) {
     warnings.emplace_back(
         "payments.gateway = stripe is deprecated, because Stripe is retiring the Charges API; use "
         "stripe_intents");
-  if (payments.uses_stripe() && payments.amounts == "checked" && payments.amount_minor_min == 0 &&
+  if (payments.uses_stripe() && !config.is_course() && payments.amount_minor_min == 0 &&
       !has_stripe_minimum(currency_of(config)))
     warnings.push_back("Stripe's minimum charge in " + payments.currency +
                        " depends on the exchange rate, so the lowest price is an estimate; set "
                        "payments.amount_minor_min");
-  if (payments.connect && !payments.hold_payouts)
-    warnings.emplace_back(
-        "payments.hold_payouts is off: sellers are paid at once, so a cancelled show may leave no "
-        "money to refund its buyers");
   return warnings;
 }
 

@@ -17,6 +17,24 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// Includes the sockets that a service manager passes on, which start at descriptor 3.
+bool listens_beyond_loopback(const Config& config) {
+  asio::error_code error;
+  const char* const passed = std::getenv("LISTEN_FDS");
+  if (!passed) {
+    const auto at = http::listen_address(config.server.listen);
+    return at && !asio::ip::make_address(at->address, error).is_loopback();
+  }
+  constexpr int first_descriptor = 3;
+  for (int i = 0; i < std::atoi(passed); ++i) {
+    asio::ip::tcp::endpoint at;
+    auto size = static_cast<socklen_t>(at.capacity());
+    if (::getsockname(first_descriptor + i, at.data(), &size) != 0) break;
+    if (at.data()->sa_family != AF_UNIX && !at.address().is_loopback()) return true;
+  }
+  return false;
+}
+
 // Is it an address of this machine, and may we have the port? Whether it is taken is another
 // question: that changes from one moment to the next.
 tl::expected<void, std::string> check_listen(const std::string& listen) {
@@ -57,6 +75,11 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
   const bool is_inherited = std::getenv("LISTEN_FDS") != nullptr;
   if (const auto listens = check_listen(config.server.listen); !is_inherited && !listens)
     wrong("server.listen", config.server.listen, listens.error());
+  if (!config.payments.uses_stripe() && !config.is_course() && config.server.profile != "demo" &&
+      listens_beyond_loopback(config))
+    wrong("server.listen", config.server.listen,
+          "is beyond loopback, where anybody could get tickets for test cards. Set STRIPE_KEY, or "
+          "ask for a demo with --demo");
   if (const auto proxies = http::Networks::parse(config.server.trusted_proxies); !proxies)
     wrong("server.trusted_proxies", proxies.error(), "is not an IP address or network");
   if (config.tls.is_on())

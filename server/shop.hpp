@@ -90,7 +90,7 @@ class Shop {
   const ShopParts parts_;
   const std::filesystem::path sign_ins_;  // the file
   const Currency& currency_;
-  const http::EventStyle event_style_{currency_, !parts_.config.api.strict};
+  const http::EventStyle event_style_{currency_, parts_.config.is_course()};
   ClusterPart* const cluster_;  // null on a node that is alone
   Sales sales_;
   Sales led_sales_;  // of the records that this node wrote as leader

@@ -37,9 +37,11 @@ ProbeAnswer StripeProbe::ask(const std::string& key, const std::string& target,
   return send_(std::move(request));
 }
 
+ProbeAnswer StripeProbe::try_key() const { return ask(key_, "/v1/charges?limit=1"); }
+
 bool StripeProbe::run(bool is_thorough, http::HealthList& list) {
   using enum http::HealthItem::Status;
-  const stripe::Exchange charges{ask(key_, "/v1/charges?limit=1")};
+  const stripe::Exchange charges{try_key()};
   if (charges.status() == 401 || charges.status() == 403) {
     list.push_back(
         {"stripe", failed, "Stripe refuses STRIPE_KEY (" + outcome_of(charges.http) + ").",

@@ -24,6 +24,9 @@ class StripeProbe {
   // The references must outlive this object.
   StripeProbe(const Config& config, const Secrets& secrets, Send send);
 
+  // One read with the secret key.
+  [[nodiscard]] ProbeAnswer try_key() const;
+
   // Until Stripe has answered that, and whenever `is_thorough`, it also creates a PaymentIntent and
   // cancels it. No money moves, and Stripe sends an event. True if one is on its way to this shop.
   bool run(bool is_thorough, http::HealthList& list);

@@ -22,19 +22,18 @@ std::vector<Agreement> agreements_of(const Config& config, const Secrets& secret
   std::vector<Agreement> all = {{"payments.currency", currency},
                                 {"payments.gateway", provider},
                                 {"orders.lifetime", duration_text(config.orders.lifetime_ms)}};
-  if (config.payments.uses_stripe() && secrets.stripe_key) {
-    const bool is_live = secrets.stripe_key->find("_live_") != std::string::npos;
-    all.push_back({"the kind of STRIPE_KEY", is_live ? "live" : "test"});
-  }
+  if (secrets.stripe_key)
+    all.push_back({"the kind of STRIPE_KEY", config.is_live ? "live" : "test"});
   return all;
 }
 
 Settings settings_of(const Config& config) {
-  constexpr std::array<std::string_view, 12> sections = {
-      "archive", "waiting_room", "api",  "auth",    "accounts", "tickets",
-      "orders",  "payments",     "rate", "readers", "webhooks", "subscriptions"};
+  constexpr std::array<std::string_view, 11> sections = {
+      "archive",  "waiting_room", "auth",    "accounts", "tickets",      "orders",
+      "payments", "rate",         "readers", "webhooks", "subscriptions"};
   // Of sections that are about the machine.
-  constexpr std::array<std::string_view, 12> others = {"server.public_url",
+  constexpr std::array<std::string_view, 13> others = {"server.profile",
+                                                       "server.public_url",
                                                        "shows.per_account_max",
                                                        "mail.enabled",
                                                        "mail.smtp_url",

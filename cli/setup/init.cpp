@@ -13,6 +13,7 @@
 #include "cli/setup/setup.hpp"
 #include "cli/setup/stripe_account.hpp"
 #include "cli/setup/templates.hpp"
+#include "config/facts.hpp"
 #include "service/process/output.hpp"
 
 namespace usher::cli {
@@ -157,7 +158,6 @@ class Setup {
     if (const auto applied = apply_override(config_, wanted); !applied)
       throw std::runtime_error(to_text(applied.error()));
     const Setting* setting = find_setting(wanted.key);
-    if (!setting) throw std::runtime_error(wanted.key + " is deprecated");
     if (!has_setting(settings_, wanted.key))
       settings_ = with_setting(settings_, *setting, config_);
     else if (toml_value(*setting, before) != toml_value(*setting, config_))
@@ -234,10 +234,10 @@ class Setup {
     auto config = parse_config(settings_, settings_file().string());
     if (!config) throw std::runtime_error(to_text(config.error()) + "\nNothing was written");
     config_ = *std::move(config);
-    if (config_.server.public_url.empty())
-      throw std::runtime_error("server.public_url is empty in " + settings_file().string());
-    if (const auto faults = check_secrets(config_, secrets(), /*production=*/true); !faults.empty())
-      throw std::runtime_error(to_text(faults) + "\nNothing was written");
+    auto faults = apply_facts(config_, secrets(), /*production=*/true);
+    if (!has_secret("STRIPE_WEBHOOK_SECRET"))  // registering the webhook gives one
+      std::erase_if(faults, [](const auto& each) { return each.key == "STRIPE_WEBHOOK_SECRET"; });
+    if (!faults.empty()) throw std::runtime_error(to_text(faults) + "\nNothing was written");
   }
 
   // ---- other programs

@@ -58,8 +58,7 @@ struct RouteOptions {
   RateLimit unapproved_invitations, unapproved_bytes;
   SignInPauses sign_in_pauses;
   std::size_t rate_limit_clients_max = 65'536;  // remembered, for each allowance
-  DurationMs recent_sign_in_ms = 0;             // 0: any session will do
-  bool invitation_needs_address = false;
+  DurationMs recent_sign_in_ms = 15 * DurationMs{60'000};
   // USHER_DATA_KEY, which a recovery keeps, and then JWT_KEY. Never empty.
   std::vector<std::string> second_factor_keys = {""};
 
@@ -83,7 +82,7 @@ struct RouteOptions {
   bool refuses_unconfirmed_recipients = false;  // of transfers, where nobody can confirm an address
   bool sellers_need_approval = false;           // for the page; the use cases read ShopRules
   bool is_venue = false;                        // likewise
-  bool metrics_are_public = true;               // false: /metrics needs the operator token
+  bool metrics_are_public = false;              // only with the course's profile
 };
 
 }  // namespace usher::http

@@ -14,8 +14,8 @@ extern const Guard sign_up_limit;      // likewise
 extern const Guard link_limit;         // likewise
 extern const Guard can_issue_tickets;  // 503, before any money is taken
 
-// The body is parsed once, however often these are called. They differ only where api.strict is
-// off, and only for a body that is not declared as JSON.
+// The body is parsed once, however often these are called. They differ only in the course's
+// profile, and only for a body that is not declared as JSON.
 using ParsedBody = tl::expected<JsonValue, BodyError>;
 // Such a body counts as {}, as the course's clients expect.
 [[nodiscard]] ParsedBody json_body(const Context& context, const Request& request);

@@ -22,7 +22,7 @@ constexpr DurationMs day = 86'400'000;
 
 Config holding_for(DurationMs delay_ms) {
   Config config;
-  config.payments.connect = config.payments.hold_payouts = true;
+  config.payments.connect = true;
   config.payments.payout_delay_ms = delay_ms;
   return config;
 }
@@ -33,7 +33,7 @@ struct KeptShop {
   static MarketOptions options_of(const Config& config) {
     MarketOptions options;
     options.payouts = config.payments.connect;
-    options.holds_payouts = config.payments.hold_payouts;
+    options.holds_payouts = true;
     options.payout_delay_ms = config.payments.payout_delay_ms;
     return options;
   }

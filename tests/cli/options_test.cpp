@@ -19,6 +19,11 @@ TEST_CASE("the options' defaults are those of the settings") {
   expected.replicated_log_bytes_max = 0;
   expected.search_index_bytes_max = 0;
   expected.hold_ms_max = Config{}.orders.lifetime_ms;
+  expected.holds_payouts = true;
+  expected.rules = {.unpaid_places_max = 50,
+                    .repeated_holds_max = 20,
+                    .shows_per_account_max = 1'000,
+                    .counts_by_proof = true};
   CHECK((made == expected));
 }
 
@@ -30,11 +35,11 @@ TEST_CASE("the longest wait for the gateway is the wait for nothing else") {
   CHECK(options.reminder_retry_ms_max == MarketOptions{}.reminder_retry_ms_max);
 }
 
-TEST_CASE("the figures are everybody's, unless the settings keep them for the operator") {
+TEST_CASE("the metrics are the operator's, except in the course's profile") {
   Config config;
-  CHECK(cli::route_options(config, Secrets{}, "key", {}).metrics_are_public);
-  config.api.metrics_public = false;
   CHECK_FALSE(cli::route_options(config, Secrets{}, "key", {}).metrics_are_public);
+  config.server.profile = "course";
+  CHECK(cli::route_options(config, Secrets{}, "key", {}).metrics_are_public);
 }
 
 }  // namespace options_test

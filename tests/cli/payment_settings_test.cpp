@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "config/facts.hpp"
 #include "server/settings.hpp"
 #include "server/told_settings.hpp"
 
@@ -49,9 +50,8 @@ TEST_CASE("the deprecated gateway and an estimated minimum price are warned abou
   CHECK(cli::payment_warnings(with_gateway("stripe")).size() == 1);
 }
 
-TEST_CASE("payouts are held only with Connect, which warns if they are not") {
+TEST_CASE("payouts are held only with Connect") {
   Config config = with_gateway("stripe_intents");
-  config.payments.hold_payouts = true;
   CHECK_FALSE(cli::route_options(config, {}, "key", {}).payout_delay_ms);
   config.payments.connect = true;
   config.payments.payout_delay_ms = 5;
@@ -59,8 +59,6 @@ TEST_CASE("payouts are held only with Connect, which warns if they are not") {
   CHECK(cli::runtime_options(config).holds_payouts);
   CHECK(cli::runtime_options(config).payout_delay_ms == 5);
   CHECK(cli::payment_warnings(config).empty());
-  config.payments.hold_payouts = false;
-  CHECK(cli::payment_warnings(config).at(0).starts_with("payments.hold_payouts is off"));
 }
 
 TEST_CASE("the default highest price follows the currency") {
@@ -92,8 +90,10 @@ TEST_CASE("STRIPE_WEBHOOK_SECRET holds one or more signing secrets") {
   };
   CHECK(secrets("whsec_a, whsec_b\n").stripe_webhook_secrets ==
         std::vector<std::string>{"whsec_a", "whsec_b"});
-  for (const char* wrong : {"sk_test_1", "whsec_", ",whsec_a"})
-    CHECK(check_secrets(with_gateway("stripe_intents"), secrets(wrong), false).size() == 1);
+  for (const char* wrong : {"sk_test_1", "whsec_", ",whsec_a"}) {
+    Config config;
+    CHECK(apply_facts(config, secrets(wrong), false).size() == 1);
+  }
 }
 
 }  // namespace payment_settings_test

@@ -51,7 +51,7 @@ TEST_CASE("limits that leave no price are refused at the start") {
   config.payments.amount_minor_min = 49;
   CHECK_FALSE(cli::fault_of_prices(config, limits));
   config.payments.amount_minor_min = 0;
-  config.payments.amounts = "any";
+  config.server.profile = "course";
   CHECK_FALSE(cli::fault_of_prices(config, limits));
   // No multiple of ten between them.
   config.payments = {};

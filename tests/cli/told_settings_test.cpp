@@ -26,7 +26,7 @@ Settings heard_of(const std::string& key, const RawValue& value) {
 TEST_CASE("a node tells what its answers depend on, and not how large its machine is") {
   CHECK(heard_of("readers.page_limit_max", 50) == Settings{{"readers.page_limit_max", "50"}});
   CHECK(heard_of("limits.body_bytes_max", "1KiB") == Settings{{"limits.body_bytes_max", "1KiB"}});
-  CHECK(heard_of("tickets.titles", "any") == Settings{{"tickets.titles", "any"}});
+  CHECK(heard_of("server.profile", "course") == Settings{{"server.profile", "course"}});
   CHECK(heard_of("mail.from", "a@example.com") == Settings{{"mail.from", "a@example.com"}});
   for (const char* key : {"readers.threads", "readers.queue_max", "payments.workers"})
     CHECK(heard_of(key, 3).empty());

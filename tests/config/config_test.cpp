@@ -55,13 +55,6 @@ class SecretFile {
       std::filesystem::temp_directory_path() / ("usher-secret-" + std::to_string(::getpid()));
 };
 
-// Strict enough for --production, but for what a test changes.
-Config production_config() {
-  return parsed("[auth]\ncookie_secure = true\n[payments]\ngateway = \"stripe\"\n");
-}
-const std::map<std::string, std::string> production_environment = {
-    {"JWT_KEY", std::string(32, 'k')}, {"STRIPE_KEY", "sk_test"}};
-
 }  // namespace
 
 TEST_CASE("an empty file gives the defaults") {
@@ -70,7 +63,7 @@ TEST_CASE("an empty file gives the defaults") {
   CHECK(config.limits.connections_max == 20'000);
   CHECK(config.orders.lifetime_ms == 900'000);
   CHECK(config.auth.token_ttl_ms == 2'592'000'000);
-  CHECK(config.payments.gateway == "sandbox");
+  CHECK(config.payments.gateway == "auto");
 }
 
 TEST_CASE("each kind of value can be set") {
@@ -84,9 +77,9 @@ TEST_CASE("each kind of value can be set") {
     head_bytes_max = 16384
     head_time_max = "2s"
     [auth]
-    cookie_secure = true
-    token_ttl = "none"
+    token_ttl = "1h"
     [log]
+    access = false
     level = "debug"
   )");
   CHECK(config.server.listen == "[::1]:8080");
@@ -95,8 +88,8 @@ TEST_CASE("each kind of value can be set") {
   CHECK(config.limits.body_bytes_max == 65'536);
   CHECK(config.limits.head_bytes_max == 16'384);
   CHECK(config.limits.head_time_ms_max == 2'000);
-  CHECK(config.auth.cookie_secure);
-  CHECK(config.auth.token_ttl_ms == 0);
+  CHECK_FALSE(config.log.access);
+  CHECK(config.auth.token_ttl_ms == 3'600'000);
   CHECK(config.log.level == "debug");
 }
 
@@ -127,9 +120,10 @@ TEST_CASE("an impossible value is an error that names key, value and what is all
   CHECK(complaint("[orders]\nlifetime = \"15 minutes\"") ==
         "usher.toml:2: orders.lifetime = '15 minutes': allowed: a duration from 100ms to 30d");
   CHECK(complaint("[payments]\ngateway = \"paypal\"") ==
-        "usher.toml:2: payments.gateway = 'paypal': allowed: sandbox, stripe_intents or stripe");
+        "usher.toml:2: payments.gateway = 'paypal': allowed: auto, sandbox, stripe_intents or "
+        "stripe");
   CHECK(complaint("[auth]\ncookie_samesite = \"none\"") ==
-        "usher.toml:2: auth.cookie_samesite = 'none': allowed: lax, strict or off");
+        "usher.toml:2: auth.cookie_samesite = 'none': allowed: lax or strict");
 }
 
 TEST_CASE("the smallest and the largest value are allowed, one beyond is not") {
@@ -146,8 +140,8 @@ TEST_CASE("a value of another kind is refused, not converted") {
            "[limits]\nconnections_max = \"20000\"",
            "[limits]\nconnections_max = 1.0",
            "[limits]\nconnections_max = true",
-           "[auth]\ncookie_secure = 1",
-           "[auth]\ncookie_secure = \"true\"",
+           "[log]\naccess = 1",
+           "[log]\naccess = \"true\"",
            "[orders]\nlifetime = 900000",  // of what unit?
            "[server]\nlisten = 3000",
            "[server]\ntrusted_proxies = \"10.0.0.1\"",
@@ -237,13 +231,13 @@ TEST_CASE("a flag is stronger than the file") {
   const Config config =
       parsed("[orders]\nlifetime = \"1m\"", {{"--order-ttl", "orders.lifetime", "2s"},
                                              {"--listen", "server.listen", "127.0.0.1:0"},
-                                             {"--set", "auth.cookie_secure", "true"},
+                                             {"--set", "log.access", "false"},
                                              {"--set", "limits.body_bytes_max", "4096"},
                                              {"--set", "limits.streams_max", "7"},
                                              {"--set", "server.trusted_proxies", "::1,10.0.0.1"}});
   CHECK(config.orders.lifetime_ms == 2'000);
   CHECK(config.server.listen == "127.0.0.1:0");
-  CHECK(config.auth.cookie_secure);
+  CHECK_FALSE(config.log.access);
   CHECK(config.limits.body_bytes_max == 4'096);
   CHECK(config.limits.streams_max == 7);
   CHECK(config.server.trusted_proxies == std::vector<std::string>{"::1", "10.0.0.1"});
@@ -259,31 +253,28 @@ TEST_CASE("a wrong flag is an error that names the flag, and changes nothing") {
         "--order-ttl: orders.lifetime = \"soon\": allowed: a duration from 100ms to 30d");
   CHECK(config.orders.lifetime_ms == Config{}.orders.lifetime_ms);
   CHECK_FALSE(apply_override(config, {"--set", "orders.lifetimes", "1m"}));
-  CHECK_FALSE(apply_override(config, {"--set", "auth.cookie_secure", "yes"}));
+  CHECK_FALSE(apply_override(config, {"--set", "log.access", "yes"}));
   CHECK_FALSE(apply_override(config, {"--set", "limits.streams_max", "7 "}));
 }
 
 TEST_CASE("rules over two settings hold for the file and the flags together") {
   CHECK(complaint("[tls]\ncert = \"a.pem\"").find("must be set together") != std::string::npos);
   CHECK(complaint("[tls]\ncert = \"a.pem\"", {{"--tls-key", "tls.key", "b.pem"}}) == "accepted");
-  CHECK(complaint("[accounts]\npassword_length_min = 21") ==
+  CHECK(complaint("[accounts]\npassword_length_min = 21\npassword_length_max = 20") ==
         "settings: accounts.password_length_min = 21: at most accounts.password_length_max");
-  CHECK(complaint("[accounts]\npassword_length_min = 20") == "accepted");
+  CHECK(complaint("[accounts]\npassword_length_min = 128") == "accepted");
   CHECK(complaint("[auth]\ncookie_name = \"__Host-usher\"") ==
         "settings: auth.cookie_name = \"__Host-usher\": the prefixes __Host- and __Secure- require "
-        "auth.cookie_secure = true");
-  CHECK(complaint("[auth]\ncookie_name = \"__Host-usher\"\ncookie_secure = true") == "accepted");
+        "a server.public_url with https");
+  CHECK(complaint(
+            "[auth]\ncookie_name = \"__Host-usher\"\n[server]\npublic_url = 'https://a.example'") ==
+        "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 16383") != "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 1048576") == "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 65536\nscrypt_r = 1") != "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 32768\nscrypt_r = 1") == "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 1048576\nscrypt_r = 9") != "accepted");
   CHECK(complaint("[payments]\nsettle_retry_min = \"2m\"") != "accepted");
-  CHECK(complaint("[payments]\ngateway = \"stripe\"\nstripe_timeout = \"99s\"") == "accepted");
-  CHECK(complaint("[payments]\ngateway = \"stripe\"\nstripe_timeout = \"100s\"") ==
-        "settings: payments.stripe_timeout = \"100s\": must be short enough that 3 attempts plus "
-        "1s of backoff fit into actors.job_time_max");
-  CHECK(complaint("[payments]\nstripe_timeout = \"100s\"") == "accepted");  // not asked
   CHECK(complaint("[readers]\npage_limit_default = 201") != "accepted");
   CHECK(complaint("[limits]\nhead_bytes_max = \"4KiB\"") != "accepted");
 }
@@ -318,17 +309,6 @@ TEST_CASE("a list of first nodes makes a cluster, and what can't be one is refus
   // Who had forgotten `join` got a second shop, which was ready.
   for (const std::string half : {"node = 2", "listen = \"a:1\"", "advertise = \"a:1\""})
     CHECK(complaint("[cluster]\n" + half).ends_with("cluster.first_nodes or cluster.join"));
-}
-
-TEST_CASE("a cluster needs a JWT_KEY, with --production or without") {
-  const Config config = parsed("[cluster]\nfirst_nodes = [\"a:1\", \"b:1\"]");
-  CHECK(check_secrets(config, secrets_of({{"JWT_KEY", "k"}}), false).empty());
-  const auto errors = check_secrets(config, {}, false);
-  REQUIRE(errors.size() == 1);
-  CHECK(errors.front().key == "JWT_KEY");
-  Config strict = production_config();
-  strict.cluster = config.cluster;
-  CHECK(check_secrets(strict, secrets_of({{"STRIPE_KEY", "sk"}}), true).size() == 1);
 }
 
 TEST_CASE("secrets come from the environment; an empty one is absent") {
@@ -381,66 +361,6 @@ TEST_CASE("a file that holds no secret is refused by its name, without what is i
   const SecretFile file{"hush"};
   CHECK(refusal({{"JWT_KEY_FILE", file.path()}, {"JWT_KEY", "hush"}}) ==
         starts(file.path() + ": must not be set together with JWT_KEY"));
-}
-
-TEST_CASE("development needs no secret, the stripe gateway needs its key") {
-  CHECK(check_secrets(Config{}, {}, /*production=*/false).empty());
-  Config config;
-  config.payments.gateway = "stripe";
-  const auto errors = check_secrets(config, {}, false);
-  REQUIRE(errors.size() == 1);
-  CHECK(errors.front().key == "STRIPE_KEY");
-}
-
-// The node started, and each payment failed; or none cost anything.
-TEST_CASE("a key of Stripe's that can't take money is refused at the start") {
-  Config config = production_config();
-  const auto refusal = [&](const std::string& key, bool production) {
-    auto environment = production_environment;
-    environment["STRIPE_KEY"] = key;
-    return to_text(check_secrets(config, secrets_of(environment), production));
-  };
-  CHECK(refusal("sk_live_1", true).empty());
-  CHECK(refusal("rk_live_1", true).empty());
-  CHECK(refusal("pk_live_1", true).find("publishable") != std::string::npos);
-  CHECK(refusal("sk_test_1", true).find("takes no money") != std::string::npos);
-  CHECK(refusal("sk_test_1", false).empty());
-  config.payments.stripe_publishable_key = "pk_live_1";
-  CHECK(refusal("sk_live_1", true).empty());
-  CHECK(refusal("sk_test_live_1", false).find("both must be live keys or both test keys") !=
-        std::string::npos);
-}
-
-TEST_CASE("--production refuses to start without a JWT_KEY, or with a short one") {
-  auto environment = production_environment;
-  CHECK(check_secrets(production_config(), secrets_of(environment), true).empty());
-
-  environment["JWT_KEY"] = std::string(31, 'k');
-  auto errors = check_secrets(production_config(), secrets_of(environment), true);
-  REQUIRE(errors.size() == 1);
-  CHECK(errors.front().key == "JWT_KEY");
-  CHECK(to_text(errors).find("kkk") == std::string::npos);  // no secret in a message
-
-  environment.erase("JWT_KEY");
-  errors = check_secrets(production_config(), secrets_of(environment), true);
-  REQUIRE(errors.size() == 1);
-  CHECK(errors.front().key == "JWT_KEY");
-}
-
-TEST_CASE("--production refuses what only suits a laptop") {
-  const Secrets secrets = secrets_of(production_environment);
-  const auto refused_key = [&](auto change) {
-    Config config = production_config();
-    change(config);
-    const auto errors = check_secrets(config, secrets, true);
-    REQUIRE(errors.size() == 1);
-    return errors.front().key;
-  };
-  CHECK(refused_key([](Config& c) { c.auth.cookie_secure = false; }) == "auth.cookie_secure");
-  CHECK(refused_key([](Config& c) { c.auth.token_ttl_ms = 0; }) == "auth.token_ttl");
-  CHECK(refused_key([](Config& c) { c.payments.gateway = "sandbox"; }) == "payments.gateway");
-  CHECK(refused_key([](Config& c) { c.payments.stripe_base_url = "http://127.0.0.1"; }) ==
-        "payments.stripe_base_url");
 }
 
 TEST_CASE(
@@ -500,19 +420,9 @@ TEST_CASE("multi-line strings do not affect how the rest of a file is read") {
   }
 }
 
-TEST_CASE("a renamed key sets its successor and warns; the successor wins") {
-  const std::string old = "[journal]\nappend_queue_max = 7\n";
-  CHECK(parsed(old).actors.asks_in_flight_max == 7);
-  CHECK(parsed(old).warnings.at(0) ==
-        "usher.toml:2: journal.append_queue_max is deprecated; use actors.asks_in_flight_max");
-  CHECK(parsed(old + "[actors]\nasks_in_flight_max = 9").actors.asks_in_flight_max == 9);
-  CHECK(parsed("", {{"--set", "journal.append_queue_max", "8"}}).actors.asks_in_flight_max == 8);
-  CHECK(parsed("").warnings.empty());
-}
-
 TEST_CASE("a quoted number or boolean is refused with the fix") {
   CHECK(complaint("[limits]\nconnections_max = '12000'").ends_with("; remove the quotes"));
-  CHECK(complaint("[auth]\ncookie_secure = 'true'").ends_with("; remove the quotes"));
+  CHECK(complaint("[log]\naccess = 'true'").ends_with("; remove the quotes"));
 }
 
 TEST_CASE("at most 50 errors of a file are reported") {

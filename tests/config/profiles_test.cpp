@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "config/config.hpp"
 #include "config/settings.hpp"
@@ -104,7 +105,6 @@ TEST_CASE("what the table renders of any config is read back as that config") {
   config.web.folder = "a \"quoted\" \\ path";
   config.limits.body_bytes_max = 1'025;
   config.orders.lifetime_ms = 1'234;
-  config.auth.token_ttl_ms = 0;
   config.log.access = false;
   const Loaded loaded = parse_config(render_toml(config), "rendered");
   INFO((loaded ? std::string{} : to_text(loaded.error())));
@@ -119,33 +119,29 @@ TEST_CASE("the course profile answers as the original: bare cookie, tokens witho
   CHECK(course.auth.token_ttl_ms == 0);
   CHECK(course.auth.sign_out_delay_ms_max == 0);
   CHECK(Config{}.auth.sign_out_delay_ms_max == 5'000);
-  CHECK_FALSE(course.auth.cookie_secure);
+  CHECK_FALSE(course.has_secure_cookies());
   CHECK(course.auth.cookie_samesite == "off");
   CHECK(course.auth.cookie_name == "express:sess");
   CHECK(course.accounts.password_length_min == 4);
   CHECK(course.accounts.password_length_max == 20);
   CHECK(course.orders.lifetime_ms == 900'000);
   CHECK(course.orders.live_per_buyer_max == 0);
-  CHECK_FALSE(course.auth.check_origin);
   CHECK(course.rate.signin_failures_free == 0);
-  CHECK_FALSE(course.api.strict);
-  CHECK(Config{}.api.strict);
+  CHECK(course.is_course());
   CHECK(course.tickets.title_length_max >= 5'000);
   CHECK(course.tickets.price_minor_max == 9'007'199'254'740'991);
-  CHECK(course.payments.amounts == "any");
 }
 
-TEST_CASE("the production profile passes --production, and has long passwords") {
-  const Config production = load("production.toml");
-  CHECK(production.accounts.password_length_min == 10);
-  CHECK(production.accounts.password_length_max == 128);
-  CHECK(production.auth.cookie_samesite == "lax");
-  CHECK(production.payments.hold_payouts);
-  Secrets secrets;
-  secrets.jwt_key = std::string(32, 'k');
-  secrets.stripe_key = "sk_live";
-  CHECK(check_secrets(production, secrets, /*production=*/true).empty());
-  CHECK_FALSE(check_secrets(production, {}, true).empty());
+TEST_CASE("a file's own numbers are stronger than its profile's") {
+  const std::vector<Override> flags{{"--set", "server.profile", "course"}};
+  const Loaded loaded = parse_config("[orders]\nlive_per_buyer_max = 3", "f", flags);
+  CHECK(loaded.value().orders.live_per_buyer_max == 3);
+  CHECK(loaded.value().orders.unpaid_places_max == 0);
+}
+
+TEST_CASE("production.toml has only facts of the deployment, and no guard") {
+  CHECK(changed_in(load("production.toml")) ==
+        std::set<std::string>{"log.format", "server.trusted_proxies"});
 }
 
 }  // namespace profiles_test

@@ -15,7 +15,7 @@ using namespace usher::testing;
 
 MarketOptions withholding_gifts() {
   MarketOptions options;
-  options.rules.transfer_needs_confirmation = true;
+  options.rules.can_prove = true;
   return options;
 }
 

@@ -127,8 +127,7 @@ class Service final : public AdmissionService {
     const auto is_gift = [](const Pass& pass) {
       return !pass.code.empty() && pass.ticket.sale()->transferred;
     };
-    if (!market_.rules.transfer_needs_confirmation ||
-        std::none_of(passes.begin(), passes.end(), is_gift))
+    if (!market_.rules.can_prove || std::none_of(passes.begin(), passes.end(), is_gift))
       co_return std::move(passes);
     const auto account = co_await market_.accounts.account_of(std::move(user));
     for (Pass& pass : passes) {

@@ -56,7 +56,7 @@ class AdmissionService {
                                             TimeMs deadline) = 0;
   // not_owner unless the user is the last holder.
   virtual Task<Pass> pass_of(TicketId ticket, UserId user, TimeMs deadline) = 0;
-  // Removes the codes of transferred tickets if ShopRules::transfer_needs_confirmation is set and
+  // Removes the codes of transferred tickets if the shop sends mail and
   // the user's address is not confirmed. The two calls above have done so.
   virtual Task<std::vector<Pass>> withhold_codes(UserId user, std::vector<Pass> passes) = 0;
   // Newest first. `page.limit` counts what is examined, so a page may have any number of rows.

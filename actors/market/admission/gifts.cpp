@@ -26,8 +26,7 @@ Task<Seen<Ticket>> read_for_giver(Invocation call, TicketId id) {
   const Ticket::Hold* sale = ticket.state->sale();
   if (!sale) co_return rejected_as(Rejection::not_owner);
   if (!sale->holder) co_await read_own_order(call, sale->order);
-  if (sale->transferred && sale->holder == call.user() &&
-      call.market.rules.transfer_needs_confirmation) {
+  if (sale->transferred && sale->holder == call.user() && call.market.rules.can_prove) {
     const auto own = co_await call.market.accounts.account_of(call.user());
     if (!own.state.confirmed) co_return rejected_as(Rejection::address_unconfirmed);
   }

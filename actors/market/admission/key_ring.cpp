@@ -41,10 +41,11 @@ KeyRing::KeyRing(RemoteQueries& queries, std::vector<std::string> data_keys)
       data_keys_(std::move(data_keys)),
       shard_(queries.runtime().shards.shard_of(slot_of(TicketKeysId{}))) {}
 
-TicketKeys::State KeyRing::decrypted(TicketKeys::State keys) const {
+TicketKeys::State KeyRing::decrypted(TicketKeys::State keys,
+                                     std::span<const std::string> data_keys) {
   for (SigningKey& key : keys.keys) {
     if (!key.sealed_seed) continue;
-    for (const std::string& data_key : data_keys_) {
+    for (const std::string& data_key : data_keys) {
       const auto seed = unseal(key_ring::secret_from(data_key), *key.sealed_seed);
       if (seed && seed->size() == key.seed.size())
         std::copy(seed->begin(), seed->end(), key.seed.begin());
@@ -53,12 +54,21 @@ TicketKeys::State KeyRing::decrypted(TicketKeys::State keys) const {
   return keys;
 }
 
+bool KeyRing::opens_stored_keys(const Journal& journal, std::span<const std::string> data_keys) {
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(slot_of(TicketKeysId{}));
+  if (!journal.holds(shard)) return true;
+  const auto stored = stored_aggregate<TicketKeys>(journal, shard, {});
+  return !stored || !stored->state ||
+         key_ring::counts_of(decrypted(*stored->state, data_keys)).unreadable == 0;
+}
+
 Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_point expires) {
   const std::lock_guard lock{mutex_};
   expires_ = std::max(expires_, expires);
   if (stored.version <= stored_.version) return copy_;
   stored_ = stored;
-  copy_ = {stored.version, std::make_shared<const TicketKeys::State>(decrypted(*stored.state))};
+  copy_ = {stored.version,
+           std::make_shared<const TicketKeys::State>(decrypted(*stored.state, data_keys_))};
   if (const auto& log = queries_.runtime().log;
       log && key_ring::counts_of(*copy_.state).unreadable > 0)
     log("USHER_DATA_KEY does not decrypt a signing key, so this node can scan its tickets but not "

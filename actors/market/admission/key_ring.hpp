@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstddef>
 #include <mutex>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,13 +45,18 @@ class KeyRing {
   [[nodiscard]] Counts counts() const;
   // False if this node cannot decrypt the key that would sign a ticket sold now.
   [[nodiscard]] bool can_sign(TimeMs now) const;
+  // False if the journal has a key in use that none of `data_keys` decrypts. It reads from the
+  // disk.
+  [[nodiscard]] static bool opens_stored_keys(const Journal& journal,
+                                              std::span<const std::string> data_keys);
 
  private:
   using Steady = std::chrono::steady_clock;
 
   // Takes the stored keys if they are newer than the copy, and returns the copy.
   Seen<TicketKeys> learn(const Seen<TicketKeys>& stored, Steady::time_point expires = {});
-  [[nodiscard]] TicketKeys::State decrypted(TicketKeys::State keys) const;
+  [[nodiscard]] static TicketKeys::State decrypted(TicketKeys::State keys,
+                                                   std::span<const std::string> data_keys);
 
   RemoteQueries& queries_;
   const std::vector<std::string> data_keys_;

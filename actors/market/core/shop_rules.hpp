@@ -1,4 +1,4 @@
-// The limits that an operator sets on accounts. Zero or false turns a rule off.
+// The limits that an operator sets on accounts. Only the course's profile has zero, for no limit.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,6 @@ struct ShopRules {
   std::size_t repeated_holds_max = 0;  // orders that ended unpaid within the window
   DurationMs repeat_window_ms = 86'400'000;
   std::size_t shows_per_account_max = 0;  // drafts and upcoming shows
-  bool transfer_needs_confirmation = false;
   bool sellers_need_approval = false;
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
   bool counts_by_proof = false;        // see standing.hpp

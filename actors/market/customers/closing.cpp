@@ -7,6 +7,7 @@
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/memberships.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
@@ -92,6 +93,15 @@ activity::Step erase_contact(Invocation call, UserId /*buyer*/, OrderRow order) 
   co_return {};
 }
 
+// Otherwise the last operator could leave the shop without one.
+activity::Step require_no_operator(Invocation call, UserId user) {
+  if (call.caller.is_operator) co_return {};
+  const auto shop = co_await call.market.identity.current(call);
+  if (!shop.has_operator(user)) co_return {};
+  co_return rejected_as(Rejection::account_in_use,
+                        phrase("You are an operator. Ask another operator to remove you first"));
+}
+
 // A payment and its mail are one commit, so the orders are read before the outbox.
 activity::Step require_delivered(Invocation call, UserId user) {
   co_await activity::each_order(call, user, require_ended);
@@ -108,11 +118,12 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
     co_return rejected_as(Rejection::not_owner);
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const UserId user = account.state.user;
+  co_await account_closing::require_no_operator(call, user);
   co_await activity::each_order(call, user, account_closing::require_ended);
   co_await account_closing::require_nothing_on_sale(call, user);
   co_await activity::prepare_organisations_for_closing(call, user,
                                                        account_closing::require_nothing_on_sale);
-  if (call.market.rules.transfer_needs_confirmation && !account.state.confirmed)
+  if (call.market.rules.can_prove && !account.state.confirmed)
     co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
   co_await activity::each_held_ticket(call, user, account_closing::end_resale);
   co_await activity::each_listing(call, user, account_closing::withdraw_listing);

@@ -137,7 +137,7 @@ struct Offering {
     return market.tickets.history(id, std::move(piece));
   }
   std::optional<Offered> recognised(const TicketId& id, const Ticket::State& first) const {
-    // Release 0.1.0 and tickets.titles = "any" store the title without normalizing it.
+    // Release 0.1.0 and the course's profile store the title without normalizing it.
     if (first.listing.owner != listing.owner || first.listing.price != listing.price ||
         normal_form(first.listing.title) != normal_form(listing.title))
       return std::nullopt;

@@ -361,7 +361,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std
   details.is_at_counter = order_of_guest(request.to) && !recipient.guest && facts.show;
   details.guest_page = recipient.guest_page;
   details.organisation = recipient.organisation;
-  details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
+  details.needs_confirmation = call_.market.rules.can_prove && !account.confirmed;
   details.has_lost_account = recipient.is_lost && !order_of_guest(request.to);
   details.is_confirmed = account.confirmed;
   details.overtaken = facts.overtaken;

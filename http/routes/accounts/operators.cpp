@@ -6,6 +6,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/operators.hpp"
+#include "actors/market/identity/identity_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
@@ -43,7 +44,6 @@ Reply list(Context& context, const Request&) {
 // POST /api/admin/operators {email, reason}  ->  204 | 400 | 401 | 403 | 409 | 503
 // Anybody can sign up with another person's address, so the address must be proved.
 Reply add(Context& context, const Request& request, const JsonValue& body) {
-  co_await require_recent_operator(context, request);
   const auto email = co_await read_email(body);
   if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
   const auto account = co_await attempt(account_by_address(context, email));
@@ -64,7 +64,6 @@ Reply add(Context& context, const Request& request, const JsonValue& body) {
 
 // DELETE /api/admin/operators/:id {reason}  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply remove(Context& context, const Request& request) {
-  co_await require_recent_operator(context, request);
   if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
   const UserId user{std::string{request.path_param("id")}};
   if (!OrderId::parse(user.text)) co_return not_found();
@@ -88,13 +87,6 @@ RouteTask<> admit_operator(Context& context, const Request& request) {
   co_await require_operator(context.call_by({}), account.state);
   request.verified_as = account.state.user.text;
   co_return {};
-}
-
-tl::expected<void, Response> require_recent_operator(const Context& context,
-                                                     const Request& request) {
-  const DurationMs age_ms_max = context.options.recent_sign_in_ms;
-  if (age_ms_max == 0 || request.verified_as.empty()) return {};
-  return require_recent_sign_in(context, request, age_ms_max);
 }
 
 RouteTask<AccountRow> follow_operator_link(Context& context, const Request& request,

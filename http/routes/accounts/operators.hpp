@@ -16,10 +16,6 @@ inline constexpr std::string_view role_header = "Usher-Role";
 // Sets Request::verified_as; otherwise 400, 401, 403 or 503.
 RouteTask<> admit_operator(Context& context, const Request& request);
 
-// For an action that grants access: 403 if an operator's account has not signed in recently.
-[[nodiscard]] tl::expected<void, Response> require_recent_operator(const Context& context,
-                                                                   const Request& request);
-
 // Does what the link stands for, once it has signed this account in. Gives the account as it is
 // then.
 RouteTask<AccountRow> follow_operator_link(Context& context, const Request& request,

@@ -90,6 +90,12 @@ Response account_response(const Account::State& account) {
                       }));
 }
 
+// Whoever acts stays an operator, so the shop always keeps one.
+Response own_operator_account() {
+  return error_response(400, code::invalid_parameter,
+                        phrase("You cannot block or close your own account. Ask another operator"));
+}
+
 // Other nodes accept the account's sessions a little longer, so a cluster stops it a second time.
 RouteTask<> stop_everything(Context& context, UserId user) {
   using namespace std::chrono;
@@ -115,6 +121,7 @@ Reply set_blocked(bool blocked, Context& context, const Request& request, const 
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed && (blocked || !account.state.blocked)) co_return not_found();
+  if (account.state.user.text == request.verified_as) co_return own_operator_account();
   const auto ruling = blocked ? AuditAction::block : AuditAction::unblock;
   co_await record_audit(context, request, ruling, account.state.user.text, action.reason);
   const auto change = blocked ? Account::Change::block : Account::Change::unblock;
@@ -137,6 +144,7 @@ Reply close(Context& context, const Request& request, const Action& action) {
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return account_response(account.state);
+  if (account.state.user.text == request.verified_as) co_return own_operator_account();
   co_await record_audit(context, request, AuditAction::close_account, account.state.user.text,
                         action.reason);
   const auto closed = co_await close_as(context, Principal::the_operator(), account);

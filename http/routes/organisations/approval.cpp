@@ -8,7 +8,6 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/accounts/operators.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/organisations/access.hpp"
 #include "http/routes/paging.hpp"
@@ -88,7 +87,6 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
 
 // POST /api/admin/organisations/:id/owner {email, reason}  ->  200 | 400 | 401 | 404 | 503
 Reply give_back(Context& context, const Request& request, const JsonValue& body) {
-  co_await require_recent_operator(context, request);
   const auto found = co_await named_in(context, request);
   const auto email = co_await read_email(body);
   const auto account = co_await attempt(account_by_address(context, email));

@@ -31,7 +31,7 @@ Reply invite(bool is_replay, Context& context, const Request& request, const Ask
   const auto role = co_await read_role(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const InvitationId id{claimed.id};
-  if (!claimed.is_repeat && context.options.unapproved_invitations.per_second > 0) {
+  if (!claimed.is_repeat) {
     co_await authorise(context.call_by(asked.user), Action::manage_members, asked.seller);
     co_await charge_unapproved(context, request, asked.seller, Allowance::unapproved_invitations);
   }
@@ -128,7 +128,7 @@ Reply accept_invitation(Context& context, const Request&, const InvitationLink& 
   const UserId& user = account.state.user;
   const TimeMs began = context.market.now();
   Organisation::Join join{user, InvitationId::parse(link.invitation).value()};
-  if (context.options.invitation_needs_address && all_nodes_read_release_0_5()) {
+  if (all_nodes_read_release_0_5()) {
     if (context.options.sends_mail() && !account.state.confirmed) co_return address_is_unproved();
     join.address = account.state.email;
   }

@@ -16,6 +16,8 @@
 #include "actors/market/shows/productions/production_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "http/front/bearer.hpp"
+#include "http/front/errors.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/inputs.hpp"
@@ -133,6 +135,22 @@ constexpr std::array writes{
     Write{"DELETE", "/api/orders/:id/contact", "erase_contact", Owner::order},
 };
 
+// An operator's writes that grant access, take it from other operators, or decide who has money.
+constexpr std::array<std::string_view, 14> operator_grants{"/api/admin/accounts/:id/block",
+                                                           "/api/admin/accounts/:id/close",
+                                                           "/api/admin/accounts/:id/second-factor",
+                                                           "/api/admin/accounts/:id/unblock",
+                                                           "/api/admin/operators",
+                                                           "/api/admin/operators/:id",
+                                                           "/api/admin/orders/:id/instructions",
+                                                           "/api/admin/organisations/:id/approve",
+                                                           "/api/admin/organisations/:id/owner",
+                                                           "/api/admin/organisations/:id/unblock",
+                                                           "/api/admin/payments/:id/settle",
+                                                           "/api/admin/shows/:id/instructions",
+                                                           "/api/admin/ticket-keys/:id",
+                                                           "/api/admin/tokens"};
+
 Task<UserId> owner_of(Invocation call, Owner owner, OrderId id) {
   Market& market = call.market;
   if (owner == Owner::order) {
@@ -216,13 +234,21 @@ RouteTask<> record(const Write& write, Context& context, const Request& request,
 }
 
 // A session is checked against its account, so that one which has just ended on another node grants
-// nothing. Creating an API key has needed the same, so a key passes.
+// nothing. An API key is nobody's sign-in, and lies in other programs' files.
 RouteTask<> require_fresh_session(Context& context, const Request& request) {
-  const DurationMs age_ms_max = context.options.recent_sign_in_ms;
-  if (age_ms_max == 0 || is_api_key(bearer_token(request).value_or(""))) co_return {};
+  if (is_api_key(bearer_token(request).value_or("")))
+    co_return tl::unexpected{error_response(403, code::recent_sign_in_required,
+                                            phrase("An API key cannot do this. Sign in instead"))};
   co_await own_account(context, request);
-  co_await require_recent_sign_in(context, request, age_ms_max);
+  co_await require_recent_sign_in(context, request, context.options.recent_sign_in_ms);
   co_return {};
+}
+
+// The operator token has no sign-in: it is the server's command line.
+Reply serve_to_recent_operator(const Route& route, Context& context, const Request& request) {
+  if (!request.verified_as.empty())
+    co_await require_recent_sign_in(context, request, context.options.recent_sign_in_ms);
+  co_return co_await route(context, request);
 }
 
 bool is_preview(const Request& request) {
@@ -283,6 +309,10 @@ Reply list_log(Context& context, const Request& request, const OrganisationReque
 
 Route with_oversight(std::string_view method, std::string_view pattern, Route route) {
   using namespace oversight;
+  if (method != "GET" && std::ranges::contains(operator_grants, pattern))
+    return [inner = std::move(route)](Context& context, const Request& request) {
+      return serve_to_recent_operator(inner, context, request);
+    };
   const auto* write = std::ranges::find_if(
       writes, [&](const Write& each) { return each.method == method && each.pattern == pattern; });
   if (write == writes.end()) return route;

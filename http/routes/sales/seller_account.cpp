@@ -123,8 +123,7 @@ Reply post_onboarding(Context& context, const Request& request, const JsonValue&
   if (!context.options.connect) co_return without_connect();
   const auto onboarding = co_await read_onboarding(context, request, body, seller);
   // Otherwise a stranger could put a bank account on an address whose owner signs in later.
-  if (context.options.recent_sign_in_ms != 0 && context.options.sends_mail() &&
-      context.claimed_session(request)) {
+  if (context.options.sends_mail()) {
     const auto own = co_await own_account(context, request);
     if (!own.state.confirmed) co_return address_is_unproved();
   }

@@ -139,7 +139,6 @@ RouteTask<> charge_storage(Context& context, const Request& request, UserId sell
 
 RouteTask<> charge_change(Context& context, const Request& request, FoundShow show, bool is_show,
                           std::size_t bytes) {
-  if (context.options.unapproved_bytes.per_second <= 0) co_return {};
   std::size_t shows = 1;
   if (!is_show) {
     const auto production =

@@ -18,6 +18,7 @@ import { programme_path } from '@/lib/keys';
 import { Link, navigate, useLocation } from '@/lib/router';
 import { venueTime } from '@/lib/venueTime';
 import css from './EmbeddedShop.module.css';
+import { TestMoneyNote } from './TestMoneyNote';
 
 // Only the seller's sites can frame the page, and the messages hold nothing private.
 const tell = (message: FrameMessage): void => window.parent.postMessage(message, '*');
@@ -71,6 +72,7 @@ export function EmbeddedShop(): ReactNode {
       ) : (
         <Programme seller={seller} />
       )}
+      <TestMoneyNote />
     </main>
   );
 }

@@ -17,6 +17,7 @@ import { BuyerNavigation } from './Navigation';
 import type { Area, Route } from './routes';
 import css from './Shell.module.css';
 import { useTheme } from './theme';
+import { TestMoneyNote } from './TestMoneyNote';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
 
 export function Shell({ routes, area, notice, sidebar, children }: { routes: Route[]; area: Area; notice: ReactNode; sidebar: ReactNode; children: ReactNode }) {
@@ -166,7 +167,7 @@ function OperatorsLink(): ReactNode {
 
 function Footer() {
   const { email, phone, versions, sendsMail } = useShop();
-  const { gateway, singleVenue } = useConfig();
+  const { singleVenue } = useConfig();
   return (
     <footer className={css.footer}>
       <div className={css.inner}>
@@ -175,7 +176,7 @@ function Footer() {
         {versions.imprint && <Link to="/imprint">{t`Imprint`}</Link>}
         {versions.terms && <Link to="/terms">{t`Terms`}</Link>}
         {versions.privacy && <Link to="/privacy">{t`Privacy`}</Link>}
-        {gateway === 'sandbox' && <p>{t`Sandbox: pretend cards, no real money.`}</p>}
+        <TestMoneyNote />
         {sendsMail && <Link to="/auth/link">{t`Find my tickets`}</Link>}
         <p>
           <Link to="/account">{t`Your account`}</Link>
