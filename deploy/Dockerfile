@@ -1,7 +1,8 @@
 # Usher in a container.
 #   docker build -f deploy/Dockerfile -t usher .        (or podman)
 #   docker run -p 127.0.0.1:3000:3000 -v usher-data:/var/lib/usher \
-#     -v usher-backups:/var/lib/usher.backups usher
+#     -v usher-backups:/var/lib/usher.backups usher \
+#     serve --data /var/lib/usher --listen 0.0.0.0:3000 --demo
 # For a live shop, see `usher init --compose` in docs/operating/platforms.md.
 #
 # The image installs the Debian package, whose dependencies are read from the program itself: no

@@ -8,5 +8,7 @@ rule_files:
 
 scrape_configs:
   - job_name: usher
+    authorization:
+      credentials_file: usher-token  # beside this file; it holds USHER_OPERATOR_TOKEN
     static_configs:
       - targets: ["127.0.0.1:3000"]

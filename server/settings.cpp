@@ -77,7 +77,6 @@ MarketOptions runtime_options(const Config& config) {
   options.challenge_ms = config.payments.challenge_time_ms;
   options.payouts = config.payments.connect;
   options.fee_basis_points = config.payments.platform_fee_basis_points;
-  options.holds_payouts = true;
   options.payout_delay_ms = config.payments.payout_delay_ms;
   options.job_ms_max = config.actors.job_time_ms_max;
   options.scheduler_threads = config.actors.scheduler_threads;

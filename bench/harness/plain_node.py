@@ -40,7 +40,7 @@ class Shop:
             return [answer for part in pool.map(run, range(CONNECTIONS)) for answer in part]
 
     def sign_up(self) -> None:
-        account = {"email": "ada@example.com", "password": "a password"}
+        account = {"email": "ada@example.com", "password": "a pass word"}
         self.send([("POST", "users/signup", account)])
 
     def cpu_us(self) -> float:

@@ -11,7 +11,7 @@ from pathlib import Path
 from person import Person, outcome
 from program import OPERATOR, SMALL, TIMEOUT_S, Program, eventually
 
-SETTINGS = SMALL | {"rate.signups_per_minute_per_client": "0"}
+SETTINGS = SMALL
 
 
 def program_in(folder):

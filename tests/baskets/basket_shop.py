@@ -27,7 +27,7 @@ def in_hours(hours: int) -> dict[str, str]:
 
 
 class BasketShop(OfficeShop):
-    settings = OfficeShop.settings | {"orders.live_per_buyer_max": "0"}
+    settings = OfficeShop.settings | {"orders.live_per_buyer_max": "1000000"}
     way: type[Buyer] = Buyer  # how `buyer` buys
 
     def setUp(self) -> None:

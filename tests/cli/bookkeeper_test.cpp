@@ -33,7 +33,6 @@ struct KeptShop {
   static MarketOptions options_of(const Config& config) {
     MarketOptions options;
     options.payouts = config.payments.connect;
-    options.holds_payouts = true;
     options.payout_delay_ms = config.payments.payout_delay_ms;
     return options;
   }

@@ -19,7 +19,6 @@ TEST_CASE("the options' defaults are those of the settings") {
   expected.replicated_log_bytes_max = 0;
   expected.search_index_bytes_max = 0;
   expected.hold_ms_max = Config{}.orders.lifetime_ms;
-  expected.holds_payouts = true;
   expected.rules = {.unpaid_places_max = 50,
                     .repeated_holds_max = 20,
                     .shows_per_account_max = 1'000,

@@ -56,7 +56,6 @@ TEST_CASE("payouts are held only with Connect") {
   config.payments.connect = true;
   config.payments.payout_delay_ms = 5;
   CHECK(cli::route_options(config, {}, "key", {}).payout_delay_ms == 5);
-  CHECK(cli::runtime_options(config).holds_payouts);
   CHECK(cli::runtime_options(config).payout_delay_ms == 5);
   CHECK(cli::payment_warnings(config).empty());
 }

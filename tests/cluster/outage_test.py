@@ -48,7 +48,7 @@ class Client:
     def sign_up(self):
         self.email = f"{os.urandom(6).hex()}@example.com"
         status, user, headers = self.ask(
-            "POST", "/users/signup", {"email": self.email, "password": "secret"})
+            "POST", "/users/signup", {"email": self.email, "password": "a pass word"})
         assert status == 201, user
         self.id, self.headers["Cookie"] = user["id"], headers["Set-Cookie"].split(";")[0]
         return self
@@ -81,9 +81,9 @@ class SixNodes(PartialCase):
         for node in nodes:
             node.env["USHER_DATA_KEY"] = "the data key of the outage tests"
             node.settings |= {
-                "api.strict": "true", "auth.sign_out_delay_max": "1s",
+                "auth.sign_out_delay_max": "1s",
                 "orders.live_per_buyer_max": 20, "orders.unpaid_places_max": 50,
-                "payments.connect": "true", "payments.hold_payouts": "true",
+                "payments.connect": "true",
                 "mail.enabled": "true", "mail.folder": self.folder / "mail",
                 "mail.per_address_max": 1000}
         return nodes

@@ -33,7 +33,7 @@ def admin(node, method, path, body=None):
 
 
 def sign_up(node, address):
-    headers = node.ask("POST", "/api/users/signup", {"email": address, "password": "a password"})[2]
+    headers = node.ask("POST", "/api/users/signup", {"email": address, "password": "a pass word"})[2]
     return {"Cookie": headers["Set-Cookie"].split(";")[0]}
 
 

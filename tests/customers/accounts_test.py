@@ -27,22 +27,22 @@ class Accounts(ShopCase):
             self.node.post(RESET, {"email": email}, {"Host": "other.example"}, 202)
         token = self.token(self.ann, "Reset")
         for wrong in ("", token[:-2], token[::-1], self.token(self.ann, "Confirm"), {"a": 1}):
-            answer = self.node.post(f"{RESET}/complete", {"token": wrong, "password": "second"},
+            answer = self.node.post(f"{RESET}/complete", {"token": wrong, "password": "a new secret"},
                                     expect=400)
             self.assertEqual(answer.json["errors"][0]["code"], "invalid_link")
         self.node.post(f"{RESET}/complete", {"token": token, "password": "x"}, expect=400)
-        body = {"token": token, "password": "second"}
+        body = {"token": token, "password": "a new secret"}
         session = self.node.post(f"{RESET}/complete", body, expect=200).session
         self.node.post(f"{RESET}/complete", body, expect=400)
         self.assertTrue(self.is_signed_in(session))
         self.assertFalse(self.is_signed_in(self.ann.session))
-        self.assertEqual([self.sign_in(), self.sign_in("second")], [400, 200])
+        self.assertEqual([self.sign_in(), self.sign_in("a new secret")], [400, 200])
 
     def test_changing_the_password_needs_the_old_one_and_tells_the_owner(self):
-        for current, status in (("wrong", 400), ("", 400), (PASSWORD, 200), ("second", 401)):
+        for current, status in (("wrong", 400), ("", 400), (PASSWORD, 200), ("a new secret", 401)):
             self.node.post("/api/users/password", {"currentPassword": current,
-                                                   "password": "second"}, self.ann.session, status)
-        self.assertEqual(self.sign_in("second"), 200)
+                                                   "password": "a new secret"}, self.ann.session, status)
+        self.assertEqual(self.sign_in("a new secret"), 200)
         self.assertEqual(len(self.mails(self.ann, "Your password was changed")), 1)
 
     def test_the_link_confirms_the_address(self):

@@ -39,7 +39,7 @@ class OneNode(ErasureCase):
         answer = self.node.post("/api/users/signup", {"email": email, "password": PASSWORD},
                                 {"Idempotency-Key": "sign-up"})
         ann = User(email, answer.json["id"], answer.session)
-        change = {"currentPassword": PASSWORD, "password": "second password"}
+        change = {"currentPassword": PASSWORD, "password": "a new secret"}
         ann.session = self.node.post("/api/users/password", change, ann.session, 200).session
         log = b"".join(each.read_bytes() for each in data.glob("db/*.log"))
         hashes = {each[-20:] for each in re.findall(rb"scrypt\$[\w$+/-]{40,}", log)}
@@ -51,7 +51,7 @@ class OneNode(ErasureCase):
         self.stop(self.node)
         self.assertTrue(traces_of(email, data))
         self.start()
-        self.close(ann, "second password")
+        self.close(ann, "a new secret")
         self.wait_until_erased(ann, "data")
         self.assertEqual(files_with(data, *hashes), [])
         self.assertTrue(traces_of(ben.email, data))
@@ -61,7 +61,7 @@ class OneNode(ErasureCase):
         self.program.run("rebuild", "data")
         self.start()
         self.assertIsNone(self.current_user(ann))
-        self.assertEqual((self.sign_in(ann, "second password"), self.sign_in(ben)), (400, 200))
+        self.assertEqual((self.sign_in(ann, "a new secret"), self.sign_in(ben)), (400, 200))
         self.assertIn(ann.id, self.admin("POST", "lookups", query=order, reason="check").text)
         self.assertNotEqual(self.sign_up(email).id, ann.id)
         self.assertIsNone(self.current_user(ann))

@@ -5,7 +5,7 @@ import unittest
 from shop_case import ROOT, ShopCase
 
 GUARDS = {"accounts.sellers_need_approval": "false",
-          "orders.unpaid_places_max": "0", "orders.repeated_holds_max": "0",
+          "orders.unpaid_places_max": "1000000", "orders.repeated_holds_max": "0",
           "shows.per_account_max": "0", "tickets.transfer_needs_confirmation": "false",
           "rate.count_by_proof": "false", "accounts.refuse_common_passwords": "false",
           "accounts.invitation_needs_address": "false", "accounts.recent_sign_in": "0s",

@@ -112,7 +112,7 @@ class Members(SharedShop):
 
 
 class BlocksAndClosings(SharedShop):
-    settings = {"payments.connect": "true", "payments.hold_payouts": "true",
+    settings = {"payments.connect": "true",
                 "payments.payout_every": "0s", "auth.sign_out_delay_max": "100ms"}
 
     def setUp(self):
@@ -195,7 +195,7 @@ class BlocksAndClosings(SharedShop):
 
 
 class Approval(SharedShop):
-    settings = {"accounts.sellers_need_approval": "true"}
+    settings = {"server.profile": "rehearsal"}
 
     def tries_to_publish(self, person, **fields):
         show = person.does("POST", "shows", **SHOW | {"categories": floor()} | fields)["id"]

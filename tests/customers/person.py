@@ -2,7 +2,7 @@
 import itertools
 
 NUMBERS = itertools.count()
-PASSWORD = "a password"
+PASSWORD = "a pass word"
 SHOW = {"title": "Gala", "venue": "Town Hall", "startsAt": "2037-06-14T19:30",
         "timeZone": "Asia/Kolkata"}
 

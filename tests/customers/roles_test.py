@@ -90,7 +90,7 @@ class TeamShop(SharedShop):
 
 
 class Roles(TeamShop):
-    settings = {"payments.connect": "true", "orders.live_per_buyer_max": "0"}
+    settings = {"payments.connect": "true", "orders.live_per_buyer_max": "1000000"}
     sends_mail = True
 
     def setUp(self):

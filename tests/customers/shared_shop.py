@@ -26,7 +26,7 @@ class SharedShop(unittest.TestCase):
     def setUpClass(cls):
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.program = Program(Path(os.environ["USHER_BIN"]).resolve(), folder)
-        cls.settings = CHEAP | {"rate.signups_per_minute_per_client": "0"} | cls.settings
+        cls.settings = CHEAP | cls.settings
         if cls.sends_mail:
             cls.mail_server = MailServer()
             cls.addClassCleanup(cls.mail_server.close)

@@ -15,7 +15,7 @@ sys.path.insert(0, str(ROOT / "tests/compat"))
 from mail_server import Mail, MailServer  # noqa: E402
 from program import CHEAP, OPERATOR, Program, eventually, serve_cluster  # noqa: E402
 
-PASSWORD = "first password"
+PASSWORD = "a pass word"
 PUBLIC_URL = "https://tickets.example"
 
 

@@ -109,7 +109,7 @@ class Shopper:
 
     def __init__(self, address):
         self.address = address
-        account = json.dumps({"email": f"{uuid.uuid4()}@example.com", "password": "secret1"})
+        account = json.dumps({"email": f"{uuid.uuid4()}@example.com", "password": "a pass word"})
         jar = run("curl", "-fsS", "-c", "-", "-o", "/dev/null", "-H",
                   "Content-Type: application/json", "-d", account, address + "/api/users/signup")
         self.headers = {"Cookie": "express:sess=" + jar.strip().splitlines()[-1].split("\t")[-1]}

@@ -82,7 +82,7 @@ RECOVERED = r"""
 awaits_reconciliation | prints false
 for user in seller buyer; do
   curl -s -b $jars/$user $api/users/currentuser | jq .currentUser | prints null
-  post $user users/signin "$(jq '{email: .currentUser.email, password: "secret"}' $user.json)"
+  post $user users/signin "$(jq '{email: .currentUser.email, password: "blue tram river"}' $user.json)"
 done
 """
 REMEMBER_USERS = r"""

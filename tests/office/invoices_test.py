@@ -41,7 +41,7 @@ class Prices(OfficeShop):
 
 
 class Documents(OfficeShop):
-    settings = OfficeShop.settings | {"orders.live_per_buyer_max": "0"}
+    settings = OfficeShop.settings | {"orders.live_per_buyer_max": "1000000"}
 
     def test_tax_is_rounded_once_and_refunds_return_exactly_that(self):
         show = self.seller.publish(price=99, taxRate=22)

@@ -19,8 +19,8 @@ REASON = WIDE * 333
 PRICE_MAX = 1_000_000
 WEBHOOK_SECRET = "whsec_of_the_route_tests"
 SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
-            "orders.live_per_buyer_max": "0", "subscriptions.count_max": "1000",
-            "rate.signins_per_minute_per_client": "0", "rate.signups_per_minute_per_client": "0",
+            "orders.live_per_buyer_max": "1000000", "subscriptions.count_max": "1000",
+            "rate.signins_per_minute_per_client": "1000000", "rate.signups_per_minute_per_client": "1000000",
             "webhooks.http": "true", "webhooks.private_addresses": "true",
             "orders.guest_places_max": "10000", "journal.erase_delay": "100ms"}
 if IS_SANITIZED:  # the largest requests would get 503 for waiting too long
@@ -93,7 +93,7 @@ class RouteCase(ShopCase):
         """A shop that holds its seller's proceeds, and pays out only on request."""
         other = self.another_shop()
         other.is_full_size = self.is_full_size
-        other.start_without_mail({"payments.connect": "true", "payments.hold_payouts": "true",
+        other.start_without_mail({"payments.connect": "true",
                                   "payments.payout_every": "0s"})
         other.onboard(other.seller)
         return other

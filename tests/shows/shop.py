@@ -28,7 +28,7 @@ class ShopTest(unittest.TestCase):
     @staticmethod
     def sign_up(node, name):
         return node.post("/api/users/signup",
-                         {"email": f"{name}@example.com", "password": "password"}).session
+                         {"email": f"{name}@example.com", "password": "a pass word"}).session
 
     def create(self, expect=201, **fields):
         """The following methods are about this show."""

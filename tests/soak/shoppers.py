@@ -82,7 +82,7 @@ class Shopper(threading.Thread):
 
     def run(self) -> None:
         self.tell("sign up", (201,), "POST", "/api/users/signup",
-                  {"email": f"soak{self.number}@example.com", "password": "password"})
+                  {"email": f"soak{self.number}@example.com", "password": "a pass word"})
         deeds = [self.sell, self.edit, self.look, self.buy, self.buy, self.sign_in]
         while not self.stop_event.is_set():
             self.dice.choice(deeds)()
@@ -132,4 +132,4 @@ class Shopper(threading.Thread):
         right = self.dice.randrange(2)
         self.tell("sign in", (200,) if right else (400,), "POST", "/api/users/signin",
                   {"email": f"soak{self.number}@example.com",
-                   "password": "password" if right else "wrong password"})
+                   "password": "a pass word" if right else "wrong password"})

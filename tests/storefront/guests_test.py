@@ -166,7 +166,7 @@ class UnpaidLimits(GuestShop):
         self.assertIn("Guests at your network address", self.refusal(self.new_guest(), 4))
         self.assertEqual(self.refusal(self.new_guest(), 5), too_large)
 
-        self.restart({"orders.unpaid_places_max": "0"})
+        self.restart({"orders.unpaid_places_max": "1000000"})
         self.assertEqual(self.refusal(self.new_guest(), 7),
                          "A guest can order at most 6 tickets. Sign in to order more")
 

@@ -39,7 +39,6 @@ struct MarketOptions : RuntimeOptions {
   DurationMs challenge_ms = 10 * 60'000;        // the least time for a 3-D Secure challenge
   bool payouts = false;                         // pay sellers through their payout accounts
   std::int64_t fee_basis_points = 0;            // the platform's fee when `payouts` is set
-  bool holds_payouts = false;                   // likewise: the shop transfers the proceeds later
   DurationMs payout_delay_ms = 3 * 86'400'000;  // after the show, or after a standalone sale
   std::size_t search_rows_max = 100'000;        // rows that one search scans without the index
   std::size_t search_index_bytes_max = 256 << 20;

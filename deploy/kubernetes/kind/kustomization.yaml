@@ -12,13 +12,16 @@ replicas:
 secretGenerator:
   - name: usher
     literals:
-      - JWT_KEY=everybody knows this key, so it is for a laptop
+      - JWT_KEY=too short for a live shop
       - USHER_OPERATOR_TOKEN=and this token
 generatorOptions:
   disableNameSuffixHash: true
 patches:
   - target: {kind: StatefulSet, name: usher}
     patch: |
+      - op: add
+        path: /spec/template/spec/containers/0/args
+        value: [--demo]
       # One machine has to do.
       - op: remove
         path: /spec/template/spec/affinity

@@ -20,7 +20,7 @@ def sign_up(shop):
     email = longest_address()
     return Call(shop, {}, 201, body={"email": email, "password": LONGEST_PASSWORD},
                 read=signs_in(shop, email, LONGEST_PASSWORD), wanted=200,
-                other={"password": "another"}, address=email)
+                other={"password": "a new secret"}, address=email)
 
 
 def sign_in(shop):
@@ -60,7 +60,7 @@ def change_password(shop):
     return Call(shop, user.session,
                 body={"currentPassword": PASSWORD, "password": LONGEST_PASSWORD},
                 read=signs_in(shop, user.email, LONGEST_PASSWORD), wanted=200,
-                other={"password": "another"}, address=user.email)
+                other={"password": "a new secret"}, address=user.email)
 
 
 def offers_password_reset(shop):
@@ -80,7 +80,7 @@ def reset_password(shop):
     shop.node.post("/api/users/password-reset", {"email": user.email}, expect=202)
     return Call(shop, {}, body={"token": shop.token(user, "Reset"), "password": LONGEST_PASSWORD},
                 read=signs_in(shop, user.email, LONGEST_PASSWORD), wanted=200,
-                other={"password": "another"}, address=user.email)
+                other={"password": "a new secret"}, address=user.email)
 
 
 def request_confirmation(shop):
@@ -94,7 +94,7 @@ def confirm_address(shop):
     user = shop.user()
     return Call(shop, {}, body={"token": shop.token(user, "Confirm")},
                 read=shop.reader("/api/users/me", user.session), wanted={"confirmed": True},
-                other={"token": "another"})
+                other={"token": "a new secret"})
 
 
 def request_sign_in_link(shop):

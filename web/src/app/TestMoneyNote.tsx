@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
-import { useConfig } from '@/lib/config';
+import { useConfig } from '@/lib/session';
 
 /** Says on every page of a shop that takes no real money that it does not. */
 export function TestMoneyNote(): ReactNode {
