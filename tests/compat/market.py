@@ -18,7 +18,10 @@ PAYOUTS = COMMON | {"payments.connect": "true", "payments.platform_fee_basis_poi
 SETTINGS = {"market": COMMON, "payouts": PAYOUTS, "partial": PAYOUTS | {"cluster.replicas": "3"},
             "theatre": PAYOUTS | {"payments.hold_payouts": "true", "archive.every": "500ms",
                                   "payments.invoice_every": "100ms",
-                                  "accounts.sellers_need_approval": "true"}}
+                                  "accounts.sellers_need_approval": "true"},
+            "venue": COMMON | {"payments.invoice_every": "100ms",
+                               "payments.declines_per_buyer_max": "10",
+                               "payments.declines_per_address_max": "30"}}
 DATA_KEY = {"USHER_DATA_KEY": "the data key of the theatre fixture"}
 PARTIAL_NODES = 4
 HEADERS = ("Content-Type", "Cache-Control", "Content-Disposition", "WWW-Authenticate")
@@ -33,6 +36,7 @@ def serve_fixture(program: Program, name: str,
     settings = SETTINGS[name] | (overrides or {})
     if name == "theatre":
         settings["archive.url"] = archive_url(program)
+    if name in ("theatre", "venue"):
         program = replace(program, environment=DATA_KEY | program.environment)
     if name == "partial":
         with serve_cluster(members or [program] * PARTIAL_NODES, settings) as nodes:
@@ -58,6 +62,7 @@ class Client:
     names: dict[str, str] = field(default_factory=dict)  # the values of $name in requests
     callers: dict[str, dict[str, str]] = field(
         default_factory=lambda: {"anonymous": {}, "operator": OPERATOR})
+    folder: Path = Path()  # the node's working directory
 
     def send(self, who: str, request: str, body: Any = None, key: str | None = None) -> Answer:
         """`request` is a method and a path below /api. A string body is sent as CSV."""

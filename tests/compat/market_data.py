@@ -31,6 +31,8 @@ def payment(order: str, card: str = "visa") -> dict[str, str]:
 
 
 class MarketData(Client):
+    password = PASSWORD
+
     def do(self, who: str, request: str, body: Any = None, key: str | None = None) -> Any:
         answer = self.send(who, request, body, key)
         assert answer.status < 300, f"{who}: {request}: {answer.text}"
@@ -40,7 +42,7 @@ class MarketData(Client):
         eventually(f"{text} in {request}", lambda: text in self.send(who, request).text)
 
     def sign_up(self, user: str) -> None:
-        answer = self.node.post("/api/users/signup", address(user) | {"password": PASSWORD})
+        answer = self.node.post("/api/users/signup", address(user) | {"password": self.password})
         self.names[f"user_{user}"], self.callers[user] = answer.json["id"], answer.session
 
     def listing(self, name: str, who: str = "seller") -> dict[str, str]:

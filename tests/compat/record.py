@@ -3,7 +3,8 @@
 
 Each NAME.tar.xz holds data directories. NAME.json holds the requests that the release answered on
 them, with its answers. upgrade_test.py repeats those requests against the current program.
-record_market.py describes the fixtures for shows, ticket codes and mail.
+record_market.py describes the fixtures for shows, ticket codes and mail, and record_stripe.py those
+for Stripe's charges and direct payouts.
 """
 import argparse
 import json
@@ -14,10 +15,11 @@ from pathlib import Path
 from typing import Any
 
 import surface
-from charges_stub import Charges, serve_charges
 from market import SETTINGS
 from program import JWT_KEY, OPERATOR, SMALL, Answer, Node, Program, eventually, pack, serve_cluster
 from record_market import record_market
+from record_stripe import GATEWAYS, record_stripe
+from stripe_stub import Stripe, serve_stripe
 
 # Fields that differ between two identical requests.
 VOLATILE = {"expiresInMs", "serverTime", "ageMs"}
@@ -25,6 +27,7 @@ VOLATILE = {"expiresInMs", "serverTime", "ageMs"}
 ADDRESSES = ["M\u00dcLLER@example.com", "jose\u0301@example.com", "anna@xn--bcher-kva.example",
              "\u00d6Z@example.com", "\u00f6z@example.com"]
 PASSWORD = "cafe\u0301-secret"
+NEEDED_ROUTES = {"theatre": "GET /api/organisations", "venue": "POST /api/baskets"}
 
 
 class Recording:
@@ -84,7 +87,7 @@ class Recording:
         rows = self.node.get("/api/admin/payments/unsettled", OPERATOR).json
         return next((row for row in rows if row["orderId"] == self.orders[name]), {})
 
-    def settlements(self, charges: Charges) -> None:
+    def settlements(self, stripe: Stripe) -> None:
         """Payments that the operator wrote off, some of which turn out to have been charged."""
         for name, refund in {"written_off": None, "refund_due": None, "refunded": "succeeded",
                              "refund_refused": "failed"}.items():
@@ -93,9 +96,10 @@ class Recording:
             verdict = {"orderId": self.orders[name], "verdict": "not_charged", "note": "checked"}
             self.node.post(f"/api/admin/payments/{payment}/settle", verdict, OPERATOR, 200)
             if refund:
-                charges.refund_status[f"ch_{payment}"] = refund
+                stripe.refund_status[f"ch_{payment}"] = refund
             if name != "written_off":
-                charges.found_later.add(payment)
+                stripe.add_charge(payment, 150_000)
+                stripe.found.add(payment)
             eventually(name, lambda: self.unsettled(name).get("paymentStatus", "refunded") == name)
         self.keep("GET", "/api/admin/payments/unsettled", None, OPERATOR)
 
@@ -129,8 +133,8 @@ def write_list(file: Path, names: set[str]) -> None:
 
 
 def record_shop(program: Program, out: Path, routes: set[str]) -> None:
-    with serve_charges() as charges:
-        settings = SMALL | charges.settings | {"payments.wait": "2s"}
+    with serve_stripe() as stripe:
+        settings = SMALL | stripe.settings | {"payments.gateway": "stripe", "payments.wait": "2s"}
         with program.serve("data", settings | {"orders.lifetime": "100ms"}) as node:
             recording = Recording(node)
             path = recording.order("expired")
@@ -140,7 +144,7 @@ def record_shop(program: Program, out: Path, routes: set[str]) -> None:
             recording.sales()
             recording.unfinished_sales()
             if "GET /api/admin/payments/unsettled" in routes:
-                recording.settlements(charges)
+                recording.settlements(stripe)
             if "GET /api/subscriptions" in routes:
                 recording.subscription()
             recording.reads()
@@ -195,10 +199,12 @@ def main() -> None:
             record_currency(program, out, currency)
         if "GET /api/admin/cluster" in routes:
             record_cluster(program, out)
-        if "GET /api/shows" in routes:
-            for name in SETTINGS:
-                if name != "theatre" or "GET /api/organisations" in routes:
-                    record_market(program.binary, out, name)
+        for name in SETTINGS:
+            if NEEDED_ROUTES.get(name, "GET /api/shows") in routes:
+                record_market(program.binary, out, name)
+        if arguments.version == "0.5.0":  # the last release that paid in these ways
+            for name in GATEWAYS:
+                record_stripe(program.binary, out, name)
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 
 `market` has no payouts, `payouts` has them, and `partial` is a cluster with more nodes than
 replicas. `theatre` has the data of theatre_data.py, encrypted signing keys and an archive.
+`venue` has the data of venue_data.py, and checkpoints of the totals that are behind the journal.
 
 NAME.json.gz holds what the release did when it opened NAME.tar.xz. The requests run
 twice, and a value that differs between the runs, such as a new ID, is listed under `varies`.
@@ -22,11 +23,16 @@ from market_requests import MarketRequests
 from program import Program, eventually, pack
 from theatre_data import TheatreData
 from theatre_requests import TheatreRequests
+from venue_data import VenueData
+from venue_requests import VenueRequests
+
+DATA = {"theatre": TheatreData, "venue": VenueData}
+REQUESTS = {"theatre": TheatreRequests, "venue": VenueRequests}
 
 
 def write_data(program: Program, name: str, archive: Path) -> Client:
     with serve_fixture(program, name) as nodes:
-        data = (TheatreData if name == "theatre" else MarketData)(nodes[0])
+        data = DATA.get(name, MarketData)(nodes[0], folder=program.folder)
         data.fill()
         data.sent_mail(program.folder)
     with socket.socket() as refusing:
@@ -57,7 +63,7 @@ def run_requests(binary: Path, name: str, archive: Path, client: Client) -> dict
             for mail in mails:
                 for token in re.findall(r"#token=(\w+)", mail["text"]):
                     client.names[f"token_{mail['To'].split('@')[0]}"] = token
-            requests = (TheatreRequests if name == "theatre" else MarketRequests)(client)
+            requests = REQUESTS.get(name, MarketRequests)(client)
             return {"mail": mails, **requests.record(with_feed=len(nodes) == 1)}
 
 

@@ -6,10 +6,10 @@ import unittest
 from pathlib import Path
 
 import surface
-from charges_stub import serve_charges
 from opening import WITHOUT_LEDGER, Opening, wait_until_opened
 from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
 from record import PASSWORD
+from stripe_stub import serve_stripe
 
 BINARY = Path(os.environ["USHER_BIN"])
 RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
@@ -31,8 +31,8 @@ class ReleaseCase(unittest.TestCase):
 
     def setUp(self):
         self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
-        self.charges = self.enterContext(serve_charges())
-        self.settings = SMALL | self.charges.settings
+        self.stripe = self.enterContext(serve_stripe())
+        self.settings = SMALL | self.stripe.settings
         if self.release.name == "0.1.0":  # it did not check prices against the gateway's limits
             self.settings["payments.amounts"] = "any"
 
@@ -87,7 +87,7 @@ class EveryRelease(ReleaseCase):
     def test_every_shipped_settings_file_starts_a_node(self):
         for name in ("usher", "course", "production"):  # usher.toml lists every setting
             file = str(self.release / f"{name}.toml")
-            with self.program.serve(name, self.charges.settings, "--config", file) as node:
+            with self.program.serve(name, self.stripe.settings, "--config", file) as node:
                 node.wait_until_ready()
 
     def assert_routes(self, node, routes):
@@ -138,17 +138,22 @@ class EveryRelease(ReleaseCase):
 
     def test_unfinished_orders_and_refunds_finish(self):
         self.unpack("shop")
-        self.charges.accepted_tokens.add("tok_started")
-        refund = self.recorded["payments"].get("refund_due")
-        self.charges.refund_status[f"ch_{refund}"] = "succeeded"
-        with self.program.serve("data", self.settings) as node:
+        [started] = [event["paymentId"] for old in self.recorded["exchanges"]
+                     if old["path"] == f"/api/orders/{self.orders['started']}/history"
+                     for event in old["answer"] if event["event"] == "payment_started"]
+        for payment in filter(None, (started, self.recorded["payments"].get("refund_due"))):
+            self.stripe.add_charge(payment, 150_000)
+        self.stripe.is_decisive = True
+        settings = self.settings | {"payments.look_up_after": "1s"}
+        with self.program.serve("data", settings) as node:
             self.pay(node, "reserved")
             self.pay(node, "declined")
             path = f"/api/orders/{self.orders['started']}"
             eventually("payment", lambda: node.get(path, self.user).json["status"] == "complete")
             unsettled = "/api/admin/payments/unsettled"
             eventually("refund", lambda: "refund_due" not in node.get(unsettled, OPERATOR).text)
-        self.assertEqual(list(self.charges.amounts.values()), [150_000] * 3)
+        kept = [each["amount"] - each["amount_refunded"] for each in self.stripe.all("charge")]
+        self.assertEqual([amount for amount in kept if amount], [150_000] * 3)
         self.program.run("verify", "data")
 
     def test_prices_keep_their_value_in_currencies_without_two_decimals(self):
@@ -158,7 +163,8 @@ class EveryRelease(ReleaseCase):
             with self.program.serve(currency, settings) as node:
                 self.replay(node)
             with self.program.serve(currency, settings) as node:
-                self.assertEqual(self.charges.amounts[self.pay(node, "reserved")], at_stripe)
+                charge = self.stripe.objects[f"ch_{self.pay(node, 'reserved')}"]
+                self.assertEqual(charge["amount"], at_stripe)
             exported = self.program.run("export", currency)
             self.assertIn('"title":"paid","price":1500,', exported)
             self.assertIn(f'"currency":"{currency}"', exported)
