@@ -84,7 +84,8 @@ class StripeData(MarketData):
         self.pay("undecided", "unanswered", 503)
 
     def reads(self) -> list[dict[str, Any]]:
-        requests = [("operator", "GET /admin/payments/unsettled"), ("operator", "GET /admin/ledger"),
+        requests = [("operator", "GET /admin/payments/unsettled"),
+                    ("operator", "GET /admin/ledger"),
                     ("seller", "GET /seller/totals"), ("seller", "GET /seller/balance")]
         for order in (name for name in self.names if name.startswith("order_")):
             requests += [("seller", f"GET /orders/${order}/payment"),

@@ -6,7 +6,7 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, Iterable
 
 from market import differences, response_of
 from market_data import MarketData
@@ -21,6 +21,10 @@ def unpacked(release: Path, name: str, folder: str) -> tuple[Program, Any]:
     program = Program(BINARY, Path(folder))
     program.unpack(release / f"{name}.tar.xz", recorded["time"])
     return program, recorded
+
+
+def picked(fields: dict[str, Any], names: Iterable[str]) -> dict[str, Any]:
+    return {name: fields[name] for name in names}
 
 
 class RecordedCase(unittest.TestCase):

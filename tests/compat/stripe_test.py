@@ -3,7 +3,7 @@ import unittest
 
 from market_data import payment
 from record_stripe import SETTINGS, StripeData
-from recorded_case import RELEASES, RecordedCase
+from recorded_case import RELEASES, RecordedCase, picked
 from stripe_stub import serve_stripe
 
 
@@ -27,7 +27,7 @@ class StripeCase(RecordedCase):
         self.shop.names, self.shop.callers = self.recorded["names"], self.recorded["callers"]
 
     def assert_sale(self, name, **expected):
-        self.settles_at(lambda: {field: self.shop.sale(name)[field] for field in expected}, expected)
+        self.settles_at(lambda: picked(self.shop.sale(name), expected), expected)
 
     def at_stripe(self, name):
         """What the payment's charge took and has refunded, in cents."""

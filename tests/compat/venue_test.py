@@ -6,7 +6,7 @@ import unittest
 from market import DATA_KEY, serve_fixture
 from market_data import address, places
 from program import eventually
-from recorded_case import RecordedCase, for_releases
+from recorded_case import RecordedCase, for_releases, picked
 from traces import files_with
 from venue_data import PUPIL, VISA, VenueData, drawing, seat, totp
 
@@ -75,7 +75,7 @@ class Continued(VenueCase):
         return self.shop.do(who, f"GET /orders/$order_{name}/payment")
 
     def assert_sale(self, name, **expected):
-        self.settles_at(lambda: {field: self.sale(name)[field] for field in expected}, expected)
+        self.settles_at(lambda: picked(self.sale(name), expected), expected)
 
     def assert_balance(self, card, expected):
         request = ("buyer", "POST /gift-cards/balances", {"code": f"$card_{card}"})
@@ -126,12 +126,13 @@ class Continued(VenueCase):
         self.assertEqual(self.shop.basket("late_exchange", "unpaid_exchange", **VISA)["total"], 22)
         self.assert_ticket_admits("unpaid_exchange", "saturday")
         old = {"code": "$code_offered", "showId": "$show_general"}
-        self.assertEqual(self.shop.send("seller", "POST /check-ins", old).status, 409)
+        self.assertEqual(self.shop.send("seller", "POST /check-ins", old).status, 410)
 
     def test_gift_cards_give_what_they_hold_and_no_more(self):
         self.shop.order("by_cards", places("general", 4))
         cards = [{"code": "$card_unused"}, {"code": "$card_credit"}]
-        self.assertEqual(self.shop.basket("cards", "by_cards", giftCards=cards, **VISA)["total"], 10)
+        basket = self.shop.basket("cards", "by_cards", giftCards=cards, **VISA)
+        self.assertEqual(basket["total"], 10)
         self.assert_ticket_admits("by_cards", "general")
         for card in ("unused", "credit"):
             self.assert_balance(card, 0)
@@ -154,7 +155,7 @@ class Continued(VenueCase):
                 "extras": [{"name": "T-shirt", "quantity": quantity}],
                 "ticketAnswers": [{"name": "Al Friend"}]})
 
-        self.assertEqual(self.shop.send(*shirts(2)).status, 409)
+        self.assert_refused("sold_out", *shirts(2))
         self.assertEqual(self.shop.do(*shirts(1))["total"], 35)
         shirt = self.sale("answered")["extras"][0]["id"]
         self.shop.do("seller", "POST /orders/$order_answered/refunds", {"ticketIds": [shirt]})
@@ -173,11 +174,14 @@ class Continued(VenueCase):
 
     def test_the_last_part_payment_completes_its_order(self):
         receipts = "POST /orders/$order_part_paid/receipts"
-        self.shop.do("seller", receipts, {"payment": "transfer", "amount": 30}, "part_paid-transfer")
-        self.assertEqual(self.sale("part_paid")["payLater"]["due"], 50)  # that was a repeat
+        repeat = ({"payment": "transfer", "amount": 30}, "part_paid-transfer")
+        self.shop.do("seller", receipts, *repeat)
+        self.assertEqual(self.sale("part_paid")["payLater"]["due"], 50)
         self.shop.do("seller", receipts, {"payment": "terminal", "amount": 50})
         self.assert_sale("part_paid", orderStatus="complete", owed=0)
-        self.assert_ticket_admits("part_paid", "general", "seller")
+        scan = ("seller", "POST /check-ins", {
+            "ticketId": self.sale("part_paid")["items"][0]["ticketId"], "showId": "$show_general"})
+        self.settles_at(lambda: self.shop.send(*scan).status, 201)
 
     def test_an_excess_is_paid_back(self):
         self.assert_sale("overpaid", owed=10)

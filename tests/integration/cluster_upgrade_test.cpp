@@ -229,7 +229,7 @@ TEST_CASE("nodes of the last release are upgraded to this one, and no customer n
   }
   Environment last_release = test_secrets();
   last_release.emplace_back(program_variable, former);
-  last_release.emplace_back("TEST_SETTINGS_FILE", "tests/compat/releases/0.4.0/course.toml");
+  last_release.emplace_back("TEST_SETTINGS_FILE", "tests/compat/releases/0.5.0/course.toml");
   Shop shop;
   for (const int node : all_nodes) shop.start(node, {}, last_release);
   REQUIRE(shop.becomes_ready());
