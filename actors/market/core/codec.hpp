@@ -86,6 +86,8 @@ inline constexpr std::uint16_t version_of_release_0_4 = 13;
 [[nodiscard]] bool all_nodes_read_release_0_4();
 // The records and requests of version 14.
 [[nodiscard]] bool all_nodes_read_release_0_5();
+// The records and requests of version 15.
+[[nodiscard]] bool all_nodes_read_release_0_6();
 enum class Scope : std::uint8_t;
 [[nodiscard]] bool all_nodes_read_scopes(const std::vector<Scope>& scopes);
 
