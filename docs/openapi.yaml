@@ -2430,7 +2430,7 @@ paths:
       operationId: transferTicket
       summary: Give the ticket to another account.
       description: |
-        With `tickets.transfer_needs_confirmation`, the recipient gets no code until their address is
+        The recipient gets no code until their address is
         confirmed. If the shop also sends no mail, an unconfirmed recipient is 400 `address_unconfirmed`.
       security: [{session: []}, {bearer: []}, {guest: []}]
       parameters:
@@ -3480,8 +3480,7 @@ paths:
       operationId: inviteMember
       summary: Mail an invitation, which works once and for seven days.
       description: >-
-        It replaces an open invitation to the same address. With `accounts.invitation_needs_address`,
-        only the account with that address can accept it.
+        It replaces an open invitation to the same address. Only the account with that address can accept it.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -7518,7 +7517,7 @@ paths:
       tags: [operations]
       operationId: getMetrics
       summary: Prometheus metrics.
-      description: May be configured to need the operator token.
+      description: Public only in the course's profile.
       security: [{}, {operator: []}]
       responses:
         '200':
@@ -10392,7 +10391,7 @@ components:
               properties:
                 id: {$ref: '#/components/schemas/Id'}
                 price: {$ref: '#/components/schemas/Price'}
-            total: {type: number, description: "With `api.strict = false`, only an order for a show has this field and `lines`."}
+            total: {type: number, description: "In the course's profile, only an order for a show has this field and `lines`."}
             lines:
               type: array
               description: All its tickets. `ticket` is the first.

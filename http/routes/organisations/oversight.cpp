@@ -136,7 +136,7 @@ constexpr std::array writes{
 };
 
 // An operator's writes that grant access, take it from other operators, or decide who has money.
-constexpr std::array<std::string_view, 14> operator_grants{"/api/admin/accounts/:id/block",
+constexpr std::array<std::string_view, 13> operator_grants{"/api/admin/accounts/:id/block",
                                                            "/api/admin/accounts/:id/close",
                                                            "/api/admin/accounts/:id/second-factor",
                                                            "/api/admin/accounts/:id/unblock",
@@ -148,8 +148,7 @@ constexpr std::array<std::string_view, 14> operator_grants{"/api/admin/accounts/
                                                            "/api/admin/organisations/:id/unblock",
                                                            "/api/admin/payments/:id/settle",
                                                            "/api/admin/shows/:id/instructions",
-                                                           "/api/admin/ticket-keys/:id",
-                                                           "/api/admin/tokens"};
+                                                           "/api/admin/ticket-keys/:id"};
 
 Task<UserId> owner_of(Invocation call, Owner owner, OrderId id) {
   Market& market = call.market;
