@@ -19,7 +19,9 @@ class DataKey(unittest.TestCase):
         self.people = []
 
     @contextmanager
-    def serving(self, *keys, data="data"):
+    def serving(self, *keys, data="data", drops_a_key=False):
+        if drops_a_key:
+            self.program.run("announce", data, "--new-key", "USHER_DATA_KEY")
         self.program.environment["USHER_DATA_KEY"] = ",".join(keys)
         with self.program.serve(data, SMALL) as self.node:
             self.operator = Person(self.node, OPERATOR)
@@ -51,7 +53,7 @@ class DataKey(unittest.TestCase):
         self.program.run("backup", "data", "--to", "backups")
         self.program.run("restore", "backups", "stolen")
         for keys in [], [NEW]:
-            with self.serving(*keys, data="stolen"):
+            with self.serving(*keys, data="stolen", drops_a_key=True):
                 self.expect_keys(unencrypted=0, unreadable=1)
                 self.node.wait_for_log("USHER_DATA_KEY does not decrypt")
                 for path in (f"orders/{ticket['orderId']}/tickets", "wallet/bought",
@@ -61,7 +63,7 @@ class DataKey(unittest.TestCase):
                 self.assertNotIn("reference", row)
                 self.seller.does("POST", "check-ins", code=ticket["code"])
                 self.seller.does("DELETE", f"check-ins/{ticket['id']}")
-        with self.serving(OLD, data="stolen"):
+        with self.serving(OLD, data="stolen", drops_a_key=True):
             self.assertEqual(self.ann.pass_of(ticket)["code"], ticket["code"])
 
     def test_a_signing_key_that_cannot_be_read_holds_up_only_its_own_tickets(self):
@@ -69,7 +71,7 @@ class DataKey(unittest.TestCase):
             earlier = self.sell_one()
         with self.serving(NEW, OLD):
             self.operator.does("POST", "admin/ticket-keys")
-        with self.serving(NEW):
+        with self.serving(NEW, drops_a_key=True):
             self.assertEqual(self.seller.scan(self.sell_one()), "201")
             self.assertEqual(self.ann.call("GET", f"tickets/{earlier['id']}/code").status, 503)
 
@@ -79,7 +81,7 @@ class DataKey(unittest.TestCase):
         with self.serving(NEW, OLD):
             self.assertEqual(self.ann.pass_of(ticket)["code"], ticket["code"])
             self.replace_signing_key()
-        with self.serving(NEW):
+        with self.serving(NEW, drops_a_key=True):
             self.seller.does("POST", "check-ins", code=self.ann.pass_of(ticket)["code"])
             self.expect_keys(unencrypted=0, unreadable=0)
 
@@ -95,7 +97,7 @@ class DataKey(unittest.TestCase):
     def test_a_shop_that_has_lost_the_key_gives_its_buyers_new_codes(self):
         with self.serving(OLD):
             ticket = self.sell_one()
-        with self.serving(NEW):
+        with self.serving(NEW, drops_a_key=True):
             self.replace_signing_key()
             self.seller.does("POST", "check-ins", code=self.ann.pass_of(ticket)["code"])
 

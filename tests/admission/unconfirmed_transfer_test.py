@@ -1,26 +1,21 @@
-"""With tickets.transfer_needs_confirmation, a gift has no code until its address is proved."""
+"""A transferred ticket has no code until its address is proved."""
 import unittest
 
 from mail_server import codes_in
 from shared_shop import SharedShop
 
-GUARDED = {"tickets.transfer_needs_confirmation": "true"}
-
 
 class WithMail(SharedShop):
-    settings = GUARDED
     sends_mail = True
+    confirms_people = False
 
     def setUp(self):
         super().setUp()
+        self.confirm(self.ann)
         self.show = self.seller.publish(price=0)
         [self.ticket] = self.ann.book(self.show)
         self.path, self.order = f"tickets/{self.ticket['id']}", f"orders/{self.ticket['orderId']}"
         self.ann.transfer(self.ticket, self.ben)
-
-    def confirm(self, person):
-        self.visitor.does("POST", "users/confirmation/complete",
-                          token=self.link_token(person, "Confirm"))
 
     def test_no_route_shows_the_code_or_the_reference_also_after_a_restart(self):
         self.restart()
@@ -58,14 +53,14 @@ class WithMail(SharedShop):
     def test_a_confirmed_recipient_and_an_unconfirmed_buyer_get_their_codes_at_once(self):
         friend = self.person()
         self.confirm(friend)
-        [bought] = self.ben.book(self.show)
+        [bought] = self.ben.book(self.seller.publish())
         self.assertIn("code", self.ben.does("POST", f"tickets/{bought['id']}/code"))
         gift = self.ben.transfer(bought, friend)
         self.assertEqual(codes_in(self.only_mail(friend, "You received").pdf), [gift["code"]])
 
 
 class WithoutMail(SharedShop):
-    settings = GUARDED | {"mail.enabled": "false"}
+    settings = {"mail.enabled": "false"}
 
     def test_a_transfer_is_refused_because_nobody_could_confirm(self):
         ticket = self.ann.buy(self.seller.sell())

@@ -83,7 +83,7 @@ class OneNode(ErasureCase):
         self.wait_until_erased(ann, "data")
 
     def test_a_withheld_gift_has_to_be_fetched_before_a_closing(self):
-        self.start({"tickets.transfer_needs_confirmation": "true"})
+        self.start()
         ann, ben, seller = (self.sign_up(f"{name}@example.com") for name in ("ann", "ben", "sam"))
         ticket = self.offer(seller)
         self.buy(ann, ticketId=ticket)

@@ -30,7 +30,7 @@ class Stripe(BaseHTTPRequestHandler):
 
     def do_GET(self):
         rows = self.server.endpoints if "webhook_endpoints" in self.path else []
-        key = PAGE_KEY if "client_secret=" in self.path else RIGHT["STRIPE_KEY"]
+        key = PAGE_KEY if "client_secret=" in self.path else self.server.secret_key
         self.reply(key, {"object": "list", "data": rows, "has_more": False})
 
     def do_POST(self):
@@ -80,11 +80,11 @@ class Health(ShopCase):
         threading.Thread(target=self.stripe.serve_forever, args=(0.02,), daemon=True).start()
         self.addCleanup(self.stripe.shutdown)
         self.address, self.nowhere = (f"127.0.0.1:{reserved_port()}" for _ in range(2))
-        self.stripe.intents = []
+        self.stripe.intents, self.stripe.secret_key = [], RIGHT["STRIPE_KEY"]
         self.stripe.endpoints = [{"url": f"http://{self.address}/api/payments/webhook",
                                   "status": "enabled"}]
         self.settings |= {
-            "payments.gateway": "stripe_intents", "payments.currency": "eur",
+            "payments.currency": "eur",
             "payments.stripe_base_url": f"http://127.0.0.1:{self.stripe.server_port}",
             "payments.stripe_publishable_key": PAGE_KEY, "mail.smtp_user": "tickets",
             "mail.from": "tickets@example.com", "server.public_url": f"http://{self.address}",
@@ -96,6 +96,9 @@ class Health(ShopCase):
             self.kill()
         self.program.environment = RIGHT | secrets
         self.start(settings, "--listen", self.address)
+
+    def announce_data_key(self):
+        self.program.run("announce", "data", "--new-key", "USHER_DATA_KEY")
 
     def doctor(self):
         """The names of the items that are not ok, by status. The disk is the test machine's."""
@@ -149,7 +152,6 @@ class Health(ShopCase):
 
     def test_each_wrong_or_missing_secret_and_address_is_named(self):
         for item, settings, secrets in (
-                ("stripe", {}, {"STRIPE_KEY": WRONG["STRIPE_KEY"]}),
                 ("stripe", {"payments.stripe_base_url": f"http://{self.nowhere}"}, {}),
                 ("card_form", {"payments.stripe_publishable_key": ""}, {}),
                 ("payments", {"payments.stripe_publishable_key": "pk_test_of_another"}, {}),
@@ -166,6 +168,11 @@ class Health(ShopCase):
             with self.subTest(item, settings=settings, secrets=list(secrets)):
                 self.restart(settings, **secrets)
                 self.assertEqual(self.doctor()["failed"], [item])
+
+    def test_a_key_that_stripe_revokes_later_is_named(self):
+        self.restart()
+        self.stripe.secret_key = WRONG["STRIPE_KEY"]
+        self.assertEqual(self.doctor()["failed"], ["stripe"])
 
     def test_an_archive_that_cannot_be_written_is_named(self):
         (self.folder / "file").touch()
@@ -193,7 +200,7 @@ class Health(ShopCase):
         self.sign_up("ann@example.com")
         eventually("the failure", lambda: self.item("outbox")["status"] == "failed")
 
-    def test_a_node_logs_the_list_at_its_start_and_then_each_change(self):
+    def test_a_node_logs_the_list_once_and_then_each_change(self):
         self.restart({"health.every": "200ms"})
         self.node.wait_for_log("health: ok item=mail_server")
         self.server.close()
@@ -201,31 +208,32 @@ class Health(ShopCase):
         self.assertEqual(self.node.log().count("item=stripe "), 1)
 
     def test_a_shop_that_cannot_issue_a_ticket_takes_no_money(self):
-        sandbox = {"payments.gateway": "sandbox", "archive.url": ""}
-        self.restart(sandbox)
+        no_archive = {"archive.url": ""}
+        self.restart(no_archive, STRIPE_KEY="")
         seller, buyer = self.sign_up("seller@example.com"), self.sign_up("buyer@example.com")
         wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 1}]}
         self.node.get(f"/api/orders/{self.buy(buyer, **wanted)}/tickets", buyer.session)
         order = self.node.post("/api/orders", wanted, buyer.session).json["id"]
         payment = {"orderId": order, "token": "tok_visa"}
         for key in WRONG["USHER_DATA_KEY"], "":
-            self.restart(sandbox, USHER_DATA_KEY=key)
+            self.announce_data_key()
+            self.restart(no_archive, STRIPE_KEY="", USHER_DATA_KEY=key)
             self.node.post("/api/payments", payment, buyer.session, 503)
             self.node.post("/api/box-office/sales", wanted | {"payment": "cash"}, seller.session,
                            503)
             self.assertEqual(self.doctor()["failed"], ["signing_keys"])
-        self.restart(sandbox)
+        self.restart(no_archive, STRIPE_KEY="")
         self.node.post("/api/payments", payment, buyer.session)
 
     def test_a_wrong_data_key_begins_no_chain_in_the_archive(self):
-        sandbox = {"payments.gateway": "sandbox"}
-        self.restart(sandbox)
+        self.restart(STRIPE_KEY="")
         seller, buyer = self.sign_up("seller@example.com"), self.sign_up("buyer@example.com")
         wanted = {"showId": self.publish(seller), "items": [{"category": "Floor", "quantity": 1}]}
         self.node.get(f"/api/orders/{self.buy(buyer, **wanted)}/tickets", buyer.session)
         archive = Path(self.folder) / "archive"
         chains = eventually("a chain", lambda: sorted(archive.glob("*/head")))
-        self.restart(sandbox, USHER_DATA_KEY=WRONG["USHER_DATA_KEY"])
+        self.announce_data_key()
+        self.restart(STRIPE_KEY="", USHER_DATA_KEY=WRONG["USHER_DATA_KEY"])
         eventually("the failure", lambda: self.item("backup")["status"] == "failed")
         self.assertEqual(sorted(archive.glob("*/head")), chains)
 

@@ -133,7 +133,7 @@ class Mails(ShopCase):
         self.assertIn(f"{PUBLIC_URL}/shows/{show}", calendar.replace("\r\n ", ""))
 
     def test_a_title_cannot_add_a_header_or_a_recipient(self):
-        self.start({"tickets.titles": "any"})
+        self.start({"server.profile": "course", "mail.enabled": "true"})
         seller, buyer = self.people()
         self.buy(buyer, ticketId=self.offer(seller, "A\r\nBcc: x@example.com\r\n\r\n.\r\nB"))
         [mail] = self.mails(buyer, "Your ticket: A")
@@ -317,12 +317,8 @@ class Mails(ShopCase):
         self.assertIn(f"127.0.0.1:{self.node.port}/auth/reset#", parse(file.read_bytes()).text)
         self.node.wait_for_log(".eml files")
 
-    def test_production_without_a_server_warns_and_offers_no_reset(self):
-        self.program.environment["STRIPE_KEY"] = "sk_live_fixtures"
-        self.settings = {"mail.folder": "mail", "journal.shard_count": "4",
-                         "payments.stripe_base_url": f"https://127.0.0.1:{self.server.port}"}
-        self.start({}, "--production", "--config", str(ROOT / "config/production.toml"))
-        self.node.wait_for_log("passwords cannot be reset")
+    def test_a_shop_without_mail_offers_no_reset(self):
+        self.start({"mail.enabled": "false"})
         self.assertFalse(self.node.get("/api/users/password-reset").json["available"])
         self.node.post("/api/users/password-reset", {"email": "ann@example.com"}, expect=409)
 

@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from mail_server import MailServer
+from node_process import ROOMY
 from person import Person
 from program import CHEAP, OPERATOR, Program, eventually
 
@@ -18,15 +19,18 @@ def together(*actions):
 
 class SharedShop(unittest.TestCase):
     settings = {}
+    allowances = ROOMY
     arguments = ()
     sends_mail = False
+    confirms_people = True  # in a shop with mail, where much needs a confirmed address
     data = "data"  # the directory that is verified
 
     @classmethod
     def setUpClass(cls):
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.program = Program(Path(os.environ["USHER_BIN"]).resolve(), folder)
-        cls.settings = CHEAP | cls.settings
+        cheap = {name: value for name, value in CHEAP.items() if name not in ROOMY}
+        cls.settings = cheap | cls.allowances | cls.settings
         if cls.sends_mail:
             cls.mail_server = MailServer()
             cls.addClassCleanup(cls.mail_server.close)
@@ -47,8 +51,17 @@ class SharedShop(unittest.TestCase):
         self.operator, self.visitor = self.person(OPERATOR), self.person({})
 
     def person(self, headers=None, **more):
-        self.people.append(Person(self.node, headers, **more))
-        return self.people[-1]
+        self.people.append(person := Person(self.node, headers, **more))
+        if headers is None and self.sends_mail and self.confirms_people:
+            self.confirm(person)
+        return person
+
+    def confirm(self, person):
+        [mail] = eventually("the confirmation mail", lambda: self.received(person, "Confirm"))
+        answer = person.call("POST", "users/confirmation/complete",
+                             token=re.findall(r"#token=(\w+)", mail.text)[0])
+        assert answer.status == 200, answer.text
+        person.headers = answer.session
 
     def restart(self, settings=None):
         """Kills the node, so it has no time to finish any work."""

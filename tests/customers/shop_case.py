@@ -56,6 +56,12 @@ class ShopCase(unittest.TestCase):
         answer = self.node.post("/api/users/signup", {"email": email, "password": PASSWORD})
         return User(email, answer.json["id"], answer.session)
 
+    def confirm(self, user: User) -> User:
+        body = {"token": self.token(user, "Confirm")}
+        user.session = self.node.post("/api/users/confirmation/complete", body, user.session,
+                                      200).session
+        return user
+
     def offer(self, seller: User, title: str = "Jazz") -> Any:
         body = {"title": title, "price": 12.5}
         return self.node.post("/api/tickets", body, seller.session).json["id"]

@@ -1,4 +1,4 @@
-"""A shop with config/production.toml, and people who reach it from networks of their own."""
+"""A shop with the default allowances and approval, and people who reach it from networks of their own."""
 import itertools
 import re
 import subprocess
@@ -123,8 +123,8 @@ def link_of(order):
 class FairShop(SharedShop):
     sends_mail = True
     arguments = ("--config", str(ROOT / "config/production.toml"))
-    settings = {"payments.gateway": "sandbox", "log.access": "false",
-                "rate.signups_per_minute_per_client": "10"}
+    allowances = {}
+    settings = {"server.profile": "rehearsal", "log.access": "false"}
 
     def setUp(self):
         self.people = []

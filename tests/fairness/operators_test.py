@@ -158,7 +158,13 @@ class OldSessions(WithOperators, FairShop):
                          "400 invalid_link")
         for method, path in (("POST", "operators"), ("DELETE", f"operators/{ann.id}"),
                              ("DELETE", f"accounts/{self.seller.id}/second-factor"),
-                             ("POST", f"organisations/{self.seller.id}/owner")):
+                             *(("POST", f"organisations/{self.seller.id}/{action}")
+                               for action in ("owner", "approve", "unblock")),
+                             *(("POST", f"accounts/{self.seller.id}/{action}")
+                               for action in ("block", "unblock", "close")),
+                             ("POST", f"orders/{ann.id}/instructions"),
+                             ("POST", f"shows/{ann.id}/instructions"),
+                             ("POST", f"payments/{ann.id}/settle"), ("DELETE", "ticket-keys/1")):
             self.assertEqual(acting.tries(method, f"admin/{path}", email=self.seller.email,
                                           reason="Hired"),
                              "403 recent_sign_in_required")

@@ -9,9 +9,7 @@ STRANGER = "403 seller_not_approved"
 
 
 class Venue(WithOperators, FairShop):
-    settings = FairShop.settings | {"accounts.single_venue": "true",
-                                    "accounts.sellers_need_approval": "false",
-                                    "accounts.unapproved_bytes_max": "0"}
+    settings = FairShop.settings | {"accounts.single_venue": "true", "server.profile": "shop"}
 
     def approved_seller(self):
         owner = self.new_operator()

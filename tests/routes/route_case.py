@@ -18,9 +18,8 @@ TITLE = WIDE * 200
 REASON = WIDE * 333
 PRICE_MAX = 1_000_000
 WEBHOOK_SECRET = "whsec_of_the_route_tests"
-SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
+SETTINGS = {"log.access": "false", "shows.per_account_max": "1000000",
             "orders.live_per_buyer_max": "1000000", "subscriptions.count_max": "1000",
-            "rate.signins_per_minute_per_client": "1000000", "rate.signups_per_minute_per_client": "1000000",
             "webhooks.http": "true", "webhooks.private_addresses": "true",
             "orders.guest_places_max": "10000", "journal.erase_delay": "100ms"}
 if IS_SANITIZED:  # the largest requests would get 503 for waiting too long
@@ -93,8 +92,7 @@ class RouteCase(ShopCase):
         """A shop that holds its seller's proceeds, and pays out only on request."""
         other = self.another_shop()
         other.is_full_size = self.is_full_size
-        other.start_without_mail({"payments.connect": "true",
-                                  "payments.payout_every": "0s"})
+        other.start_without_mail({"payments.connect": "true", "payments.payout_every": "0s"})
         other.onboard(other.seller)
         return other
 
@@ -102,8 +100,7 @@ class RouteCase(ShopCase):
     def with_stripe(self):
         other = self.another_shop()
         other.program.environment["STRIPE_WEBHOOK_SECRET"] = WEBHOOK_SECRET
-        other.start_without_mail({"payments.gateway": "stripe_intents",
-                                  "payments.stripe_publishable_key": "pk_test_routes",
+        other.start_without_mail({"payments.stripe_publishable_key": "pk_test_routes",
                                   "payments.connect": "true",
                                   "payments.stripe_base_url": stand_in_url()})
         return other

@@ -87,7 +87,7 @@ class Gifts(OfficeShop):
 
 class UnconfirmedGiver(SharedShop):
     sends_mail = True
-    settings = {"tickets.transfer_needs_confirmation": "true"}
+    confirms_people = False
 
     def test_a_received_ticket_is_passed_on_only_from_a_confirmed_address(self):
         wanted = {"ticketIds": [self.ann.buy(self.seller.sell())["id"]]}
