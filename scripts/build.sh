@@ -66,7 +66,7 @@ run() {
       echo "The operator token of this demo, for /operator: $USHER_OPERATOR_TOKEN"
     fi
     export USHER_OPERATOR_TOKEN
-    arguments=(--set log.access=false "${arguments[@]}")  # it would bury the address and accounts
+    arguments=(--demo --set log.access=false "${arguments[@]}")  # the log would bury the address and accounts
     exec > >(python3 -B scripts/demo.py)
   fi
   exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$folder" \

@@ -14,6 +14,11 @@ from typing import Any
 from .processes import run_once
 
 CONNECTIONS = 8
+# One account at one address makes all calls. The guards stay on, with larger numbers.
+ALLOWANCES = [f"{name}=1000000" for name in (
+    "orders.live_per_buyer_max", "orders.unpaid_places_max", "orders.guest_places_max",
+    "shows.per_account_max", "rate.requests_per_second_per_client",
+    "rate.signups_per_minute_per_client")]
 Call = tuple[str, str, Any]
 
 
@@ -57,7 +62,7 @@ class Shop:
 def run_node(usher: Path, folder: str, *settings: str) -> Iterator[Shop]:
     """Runs a node with these KEY=VALUE settings on the data in the folder."""
     command = [str(usher.resolve()), "serve", "--data", "data", "--web", "",
-               "--listen", "127.0.0.1:0", *(f"--set={each}" for each in settings)]
+               "--listen", "127.0.0.1:0", *(f"--set={each}" for each in (*ALLOWANCES, *settings))]
     with (Path(folder, "log").open("w") as log,
           subprocess.Popen(command, cwd=folder, stdout=log, stderr=log) as node):
         try:

@@ -67,22 +67,27 @@ class Theatre:
 
 
 @contextlib.contextmanager
-def stand_in(context: Context, ports: list[int]) -> Iterator[list[str]]:
-    """Gives the options with which a node uses it."""
+def stand_in(context: Context, ports: list[int], is_live: bool) -> Iterator[list[str]]:
+    """Gives the options with which a node uses it. A live shop's archive is not measured."""
     description = context.scratch / "stand-in.json"
     process = Process(["node", str(WEB / "e2e/payments/serveStandIn.ts"), str(context.scratch),
+                       "live" if is_live else "test",
                        *(f"http://127.0.0.1:{port}/api/payments/webhook" for port in ports)],
                       context.scratch / "stand-in.log")
     try:
         process.wait_until(description.exists)
         stripe = json.loads(description.read_text())
         os.environ.update(STRIPE_KEY=stripe["secretKey"],
-                          STRIPE_WEBHOOK_SECRET=stripe["webhookSecret"])
-        yield ["--production", f"--set=payments.stripe_base_url={stripe['url']}",
+                          STRIPE_WEBHOOK_SECRET=stripe["webhookSecret"],
+                          USHER_DATA_KEY=secrets.token_hex(32))
+        yield ["--set=payments.currency=usd", "--set=archive.every=1h",
+               f"--set=archive.url=file://{context.scratch.resolve() / 'archive'}",
+               f"--set=payments.stripe_base_url={stripe['url']}",
                f"--set=payments.stripe_ca_file={context.scratch / 'cert.pem'}",
                f"--set=payments.stripe_publishable_key={stripe['publishableKey']}",
                f"--set=payments.calls_per_second={UNLIMITED_CALLS}"]
     finally:
+        os.environ.pop("STRIPE_KEY", None)  # it would select Stripe for the next shop
         process.stop()
 
 
@@ -107,7 +112,7 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
         nodes: list[Usher] = getattr(shop, "nodes", [shop])
         webhook_ports = [webhook_port] if webhook_port else shop.ports
         gateway = (["--set=payments.gateway=sandbox"] if sandbox
-                   else running.enter_context(stand_in(context, webhook_ports)))
+                   else running.enter_context(stand_in(context, webhook_ports, is_live=mail)))
         for node in nodes:
             node.context.usher_options[:0] = gateway
         usher = str(nodes[0].program)

@@ -10,7 +10,6 @@ import { Inbox } from './support/mail';
 
 const inbox = await Inbox.start();
 const settings = [
-  'rate.count_by_proof=true',
   'orders.guest_places_max=4',
   'accounts.recent_sign_in=3s',
 ];

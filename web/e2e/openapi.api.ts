@@ -98,7 +98,7 @@ test("the responses about a show's holds, changes, resales and takedown are desc
 test('the responses of guards, conditions, blocks and failed mail are described', async () => {
   const inbox = await Inbox.start();
   onTestFinished(() => inbox.stop());
-  const guards = { 'orders.unpaid_places_max': 2, 'orders.repeated_holds_max': 1, 'shows.per_account_max': 1, 'tickets.transfer_needs_confirmation': true };
+  const guards = { 'orders.unpaid_places_max': 2, 'orders.repeated_holds_max': 1, 'shows.per_account_max': 1 };
   const mail = Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=') as [string, string]])));
   const shop = await openShop({ settings: { ...guards, ...mail } });
   const { operator } = shop;

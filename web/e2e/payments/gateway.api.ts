@@ -380,10 +380,10 @@ describe('payouts and amounts', () => {
     await expectReconciled(shop);
   });
 
-  test('sandbox payments stay out of the real totals after a restart with --production', async () => {
-    const shop = await openShop({ settings: { 'payments.gateway': 'sandbox' } });
+  test('sandbox payments stay out of the real totals after a restart with a live key', async () => {
+    const shop = await openShop({ stripe: { testMode: false }, settings: { 'payments.gateway': 'sandbox' } });
     const { seller, sale } = await Purchase.paid(shop, { card: 'tok_visa' });
-    await shop.restart({ production: true, settings: { 'payments.gateway': 'stripe_intents', 'auth.cookie_name': 'express:sess' } });
+    await shop.restart({ production: true, settings: { 'payments.gateway': 'auto' } });
     await approve(shop, seller);
     await Purchase.paid(shop, { seller, buyer: seller, price: '7' });
     expect((await sale()).test).toBe(true);
@@ -392,7 +392,7 @@ describe('payouts and amounts', () => {
   });
 
   test('a payment made with a test key is marked', async () => {
-    const { sale } = await Purchase.paid(await openShop({ stripe: { testMode: true } }));
+    const { sale } = await Purchase.paid(await openShop());
     expect((await sale()).test).toBe(true);
   });
 

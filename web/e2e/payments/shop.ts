@@ -7,12 +7,14 @@ import type { ErrorEntry } from '../../src/lib/schema.ts';
 import { type StandInOptions, StripeStandIn } from '../stripe/standIn.ts';
 import { webhook_secret } from '../stripe/webhooks.ts';
 import { Client, newEmail } from '../support/client.ts';
-import { builtPage, freePort, Node, operator_token, repository, shopBinary } from '../support/node.ts';
+import { Inbox } from '../support/mail.ts';
+import { builtPage, freePort, Node, operator_token, repository, roomy, setFlags, shopBinary } from '../support/node.ts';
 
 export type Settings = Record<string, string | number | boolean>;
 
 export interface ShopOptions {
   nodes?: number;
+  /** A live shop, with the default allowances. Otherwise it has Stripe's test key. */
   production?: boolean;
   /** By default the nodes serve only the API. */
   withPage?: boolean;
@@ -65,7 +67,7 @@ export class Caller {
   }
 }
 
-// --production accepts only an https gateway.
+// A live shop accepts only an https gateway.
 export function selfSigned(folder: string): { key: Buffer; cert: Buffer } {
   const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=stand-in -addext subjectAltName=IP:127.0.0.1';
   execFileSync('openssl', [...request.split(' '), '-keyout', 'key.pem', '-out', 'cert.pem'], { cwd: folder, stdio: 'pipe' });
@@ -77,6 +79,7 @@ export class Shop {
   readonly stripe: StripeStandIn;
   private readonly folder: string;
   private options: ShopOptions;
+  private inbox?: Inbox; // of a live shop whose test has none
 
   private constructor(stripe: StripeStandIn, folder: string, options: ShopOptions) {
     this.stripe = stripe;
@@ -86,14 +89,14 @@ export class Shop {
 
   static async open(options: ShopOptions = {}): Promise<Shop> {
     const folder = mkdtempSync(join(tmpdir(), 'usher-stripe-'));
-    const shop = new Shop(await StripeStandIn.start({ tls: selfSigned(folder), ...options.stripe }), folder, options);
+    const shop = new Shop(await StripeStandIn.start({ tls: selfSigned(folder), testMode: !options.production, ...options.stripe }), folder, options);
     try {
       const links = await Promise.all(Array.from({ length: options.nodes ?? 1 }, async () => `127.0.0.1:${await freePort()}`));
       for (const index of links.keys()) {
         const cluster = links.length > 1 ? ['--set', `cluster.first_nodes=${links.join()}`, '--set', `cluster.node=${index + 1}`] : [];
         shop.nodes.push(await Node.prepare(shopBinary(), ['--set', `web.folder=${options.withPage ? builtPage() : ''}`, ...cluster], '/readyz'));
       }
-      await Promise.all(shop.nodes.map((node) => shop.resume(node)));
+      await shop.resumeAll();
     } catch (error) {
       await shop.close();
       throw error;
@@ -116,30 +119,49 @@ export class Shop {
   }
 
   async person(): Promise<Caller> {
-    const { name, value } = (await Client.signUp(this.node().url, newEmail('person'))).sessionCookie;
-    return new Caller(this.node().url, { Cookie: `${name}=${value}` });
+    const client = await Client.signUp(this.node().url, newEmail('person'));
+    const { name, value } = client.sessionCookie;
+    return this.confirmed(new Caller(this.node().url, { Cookie: `${name}=${value}` }), client.email);
+  }
+
+  /** Opens the link in the mail that a sign-up has caused, if the shop has the inbox. */
+  async confirmed(caller: Caller, email: string): Promise<Caller> {
+    const mail = await this.inbox?.take(email, /^Confirm/);
+    if (mail) await caller.ok('POST', '/api/users/confirmation/complete', { token: /#token=(\w+)/.exec(mail.text)?.[1] });
+    return caller;
   }
 
   resume(node: Node): Promise<void> {
     const { production, webhooks, settings, secrets } = this.options;
+    const facts = { 'payments.currency': 'usd', 'mail.from': 'tickets@tickets.example', 'archive.url': `file://${join(this.folder, 'archive')}` };
     const all: Settings = {
-      ...(production ? {} : { 'payments.gateway': 'stripe_intents', 'accounts.scrypt_n': 1024, 'rate.signups_per_minute_per_client': 0, 'log.access': false }),
-      'health.every': '0s', // its payment would be one more than the tests count
+      ...(production ? facts : { ...roomy, 'log.access': false }),
       'payments.stripe_publishable_key': this.stripe.publishableKey,
       ...settings,
       'payments.stripe_base_url': this.stripe.url,
       'payments.stripe_ca_file': join(this.folder, 'cert.pem'),
     };
-    const profile = production ? ['--production', '--config', join(repository, 'config/production.toml')] : [];
-    const env = { STRIPE_KEY: this.stripe.secretKey, STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret, ...secrets };
-    return node.resume([...profile, ...Object.entries(all).flatMap(([key, value]) => ['--set', `${key}=${value}`])], env);
+    const profile = production ? ['--config', join(repository, 'config/production.toml'), ...(this.inbox?.args() ?? [])] : [];
+    const env = {
+      STRIPE_KEY: all['payments.gateway'] === 'sandbox' ? undefined : this.stripe.secretKey,
+      STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret,
+      USHER_DATA_KEY: production ? 'a data key of the browser tests, long enough' : undefined,
+      ...secrets,
+    };
+    return node.resume([...profile, ...setFlags(all)], env);
+  }
+
+  private async resumeAll(): Promise<void> {
+    const { production, settings } = this.options;
+    if (production && !settings?.['mail.smtp_url']) this.inbox ??= await Inbox.start();
+    await Promise.all(this.nodes.map((node) => this.resume(node)));
   }
 
   /** Kills every node and starts it again with these changes. */
   async restart(changes: Pick<ShopOptions, 'production' | 'settings'> = {}): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
     this.options = { ...this.options, ...changes, settings: { ...this.options.settings, ...changes.settings } };
-    await Promise.all(this.nodes.map((node) => this.resume(node)));
+    await this.resumeAll();
   }
 
   /** Backs up a standalone node, and returns a function that replaces its data by that backup. */
@@ -175,6 +197,7 @@ export class Shop {
   async close(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill().then(() => node.stop())));
     this.stripe.stop();
+    await this.inbox?.stop();
     rmSync(this.folder, { recursive: true });
   }
 }

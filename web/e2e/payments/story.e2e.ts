@@ -42,9 +42,9 @@ async function arrive(shop: Shop, name: string, node: number, options = {}): Pro
   return visitor;
 }
 
-async function signUp(visitor: Visitor): Promise<Caller> {
+async function signUp(shop: Shop, visitor: Visitor): Promise<Caller> {
   await visitor.signUpByForm();
-  return new Caller(visitor.url, { Cookie: (await visitor.context.cookies()).map(({ name, value }) => `${name}=${value}`).join('; ') });
+  return shop.confirmed(new Caller(visitor.url, { Cookie: (await visitor.context.cookies()).map(({ name, value }) => `${name}=${value}`).join('; ') }), visitor.email);
 }
 
 async function onboard({ stripe }: Shop, { url }: Visitor, payee: Caller): Promise<Account> {
@@ -88,7 +88,7 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   const [ben, cleo] = [(await shop.person()).at(shop.node(1)), (await shop.person()).at(shop.node(2))];
 
   // The seller onboards, lists a single ticket at 84, and publishes a gala at 100 and a recital at 40.
-  const sellerApi = await signUp(seller);
+  const sellerApi = await signUp(shop, seller);
   await approve(shop, sellerApi);
   await seller.goto('/tickets/new');
   await press(seller.page, 'Set up payouts');
@@ -101,7 +101,7 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   const [gala, recital] = [await publish(sellerApi, 'Gala', 100), await publish(sellerApi, 'Recital', 40)];
 
   // Ann buys the single ticket. She fails one challenge, reloads during the next, and passes it.
-  const annApi = await signUp(ann);
+  const annApi = await signUp(shop, ann);
   const annAccount = await onboard(shop, ann, annApi);
   const pay = async (number: string, amount: string) => {
     await ann.page.getByLabel('Card number').fill(number);
@@ -228,7 +228,7 @@ test.runIf(is_long_run)('a resale is undone, a ticket is voided, and the operato
   const shop = await openShop({ withPage: true, production: true, settings });
   const { ledger } = shop.stripe;
   const [ann, operator] = [await arrive(shop, 'ann', 0, phone), await arrive(shop, 'operator', 0, phone)];
-  const [{ seller, account }, ben, annApi] = [await onboardedSeller(shop), await shop.person(), await signUp(ann)];
+  const [{ seller, account }, ben, annApi] = [await onboardedSeller(shop), await shop.person(), await signUp(shop, ann)];
   const annAccount = await onboard(shop, ann, annApi);
   await approve(shop, seller);
   const gala = await publish(seller, 'Gala', 100);

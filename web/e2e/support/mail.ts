@@ -3,7 +3,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { repository } from './node';
+import { repository } from './node.ts';
 
 const python = '/usr/bin/python3'; // Debian's, which has aiosmtpd
 const script = ['-B', join(repository, 'tests/customers/mail_server.py')];
@@ -18,11 +18,13 @@ export interface Mail {
 
 export class Inbox {
   private readonly mails: Mail[] = [];
+  private readonly server: ChildProcess;
+  readonly port: string;
 
-  private constructor(
-    private readonly server: ChildProcess,
-    readonly port: string,
-  ) {}
+  private constructor(server: ChildProcess, port: string) {
+    this.server = server;
+    this.port = port;
+  }
 
   static async start(): Promise<Inbox> {
     const server = spawn(python, [...script, 'serve'], { stdio: ['pipe', 'pipe', 'inherit'] });

@@ -44,6 +44,18 @@ export async function freePort(): Promise<number> {
   }
 }
 
+/** All of a test's people come from one address, so they need larger allowances than one network gets. */
+export const roomy = {
+  'rate.requests_per_second_per_client': 1_000_000,
+  'rate.signins_per_minute_per_client': 1_000_000,
+  'rate.signups_per_minute_per_client': 1_000_000,
+  'orders.unpaid_places_max': 1_000_000,
+  'orders.repeated_holds_max': 1_000,
+  'accounts.scrypt_n': 1_024,
+};
+
+export const setFlags = (settings: object): string[] => Object.entries(settings).flatMap(([key, value]) => ['--set', `${key}=${value}`]);
+
 /** The origins of the shop's nodes, whose responses must match the API description. */
 export const shopOrigins = new Set<string>();
 
@@ -66,7 +78,7 @@ export class Node {
 
   /** `args` go to `usher serve`, such as --order-ttl 3s. */
   static async start(...args: string[]): Promise<Node> {
-    return Node.serve(shopBinary(), ['--web', builtPage(), '--set', 'journal.shard_count=4', '--set', 'accounts.scrypt_n=1024', ...args], '/readyz');
+    return Node.serve(shopBinary(), ['--web', builtPage(), ...setFlags({ 'journal.shard_count': 4, ...roomy }), ...args], '/readyz');
   }
 
   /** The second application, with its own page. */
