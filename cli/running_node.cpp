@@ -220,20 +220,20 @@ static std::string text_in(const Json& row, const char* name) {
   return found.is_string() ? found.get<std::string>() : std::string{};
 }
 
-// What goes on without any token. Whoever had one that he should not have had may have made it.
+// A revocation stops the webhooks that its token has set up. The others go on.
 static std::string words_for_webhooks(Client& client, const httplib::Headers& headers,
                                       const std::string& node, const std::string& service) {
   std::string text;
   const auto why = for_each_row(
       client, headers, node, "/api/subscriptions?service=" + service, [&](const Json& row) {
-        if (const auto url = text_in(row, "url"); !url.empty() && !row.contains("stopped"))
-          text += "  " + text_in(row, "name") + " to " + url + "\n";
+        if (const auto url = text_in(row, "url"); !url.empty())
+          text += "  " + text_in(row, "name") + " to " + url +
+                  (row.contains("stopped") ? ": stopped until it is PUT again\n" : ": active\n");
         return true;
       });
-  if (!why.empty())
-    return "the webhooks of " + service + " remain active, if it has any: " + why + "\n";
+  if (!why.empty()) return "the webhooks of " + service + " cannot be listed: " + why + "\n";
   if (text.empty()) return {};
-  return "the webhooks of " + service + " remain active:\n" + text +
+  return "the webhooks of " + service + ":\n" + text +
          "DELETE /api/subscriptions/NAME?service=" + service + " deletes one\n";
 }
 

@@ -100,11 +100,12 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 }
 
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
-                bool by_payout, const Currency& currency, bool is_season) {
+                bool by_payout, const Currency& currency, bool is_season, bool is_test) {
   const Ticket::State& ticket = pass.ticket;
   json.begin_object().field("id", pass.id.hex());
   if (!pass.code.empty()) json.field("code", pass.code).field("reference", pass.reference);
   json.field("status", pass_status_name(pass.status)).field("orderId", pass.order.hex());
+  if (is_test) json.field("test", true);
   json.field("title", show ? show->occasion.title : ticket.listing.title);
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   write_ticket_seat(json, ticket);
@@ -140,14 +141,15 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
 
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
                        const TicketKeys::State& keys, const Occasions& shows,
-                       const std::vector<Ticket::EntryTimes>& times) {
+                       const std::vector<Ticket::EntryTimes>& times, const TestSales& tests) {
   const Ticket::EntryTimes* rule = ticket.find_own(times);
   const Ticket::Scan* scan = ticket.admission_on(rule ? rule->day : std::nullopt);
   auto status = ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
   if (scan) status = Pass::Status::admitted;
-  if (!ticket.valid_code()) status = Pass::Status::refunded;
+  if (!ticket.valid_code() || tests.bars(ticket)) status = Pass::Status::refunded;
   json.field("id", id.hex()).field("title", ticket.listing.title);
   json.field("status", pass_status_name(status));
+  if (tests.has(ticket)) json.field("test", true);
   if (ticket.is_being_resold()) json.field("beingResold", true);
   if (is_restricted_by(ticket, Ticket::Restriction::refund)) json.field("beingRefunded", true);
   if (const Ticket::Hold* sale = ticket.sale())
@@ -166,8 +168,9 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
 }
 
 void write_gift_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
-                       const Occasions& shows) {
+                       const Occasions& shows, bool is_test) {
   json.begin_object().field("id", id.hex()).field("title", ticket.listing.title);
+  if (is_test) json.field("test", true);
   write_occasion(json, ticket.listing.show, shows);
   write_ticket_seat(json, ticket);
   json.end_object();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 
@@ -13,15 +14,16 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 [[nodiscard]] std::string_view public_status(const Ticket::Change& change);
 // `show` is empty for a standalone ticket.
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
-                bool by_payout, const Currency& currency, bool is_season = false);
+                bool by_payout, const Currency& currency, bool is_season = false,
+                bool is_test = false);
 // Fields only. They never include the code or the holder. A ticket that admits once a day is shown
 // as it is on the day in `times`.
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
                        const TicketKeys::State& keys, const Occasions& shows,
-                       const std::vector<Ticket::EntryTimes>& times = {});
+                       const std::vector<Ticket::EntryTimes>& times, const TestSales& tests);
 
 // For whoever has the link of a gift, and so without its price.
 void write_gift_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
-                       const Occasions& shows);
+                       const Occasions& shows, bool is_test);
 
 }  // namespace usher::http

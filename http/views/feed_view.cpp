@@ -133,7 +133,10 @@ struct TellOrder : Teller {
     if (!is_published(e)) return;
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object().field("id", e.payment.hex()).field("orderId", id.hex());
-      json.field("stripeId", e.charge).end_object();
+      json.field("stripeId", e.charge);
+      if (!style.has_course_shape && e.entry && e.entry->mode != PaymentMode::live)
+        json.field("test", true);
+      json.end_object();
     });
     tell("payment:created", std::move(data), &e.buyer);
   }

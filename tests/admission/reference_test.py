@@ -28,7 +28,7 @@ class Reference(SharedShop):
         staff = self.seller.hire(showId=self.show)[0]
         found = staff.does("POST", "door/look-up", email=self.ann.email)
         self.assertEqual({row["id"]: row["reference"] for row in found}, references)
-        self.assertEqual(staff.does("POST", "check-ins", ticketId=self.ticket["id"])["reference"],
+        self.assertEqual(staff.does("POST", "check-ins", ticketId=self, late=True.ticket["id"])["reference"],
                          self.ticket["reference"])
 
     def test_a_standalone_ticket_has_one_too(self):

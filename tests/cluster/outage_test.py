@@ -126,7 +126,7 @@ class Outage(SixNodes):
         buyer, show, door = self.buyers[side], self.shows[side], self.doors[side]
         mails = self.confirmations_to(buyer)
         for _ in range(8):  # enough for the balancer to reach every node
-            door.does("POST", "/check-ins", {"code": buyer.book(show)["code"]})
+            door.does("POST", "/check-ins", {"code": buyer.book(show)["code"], "late": True})
         buyer.pay({"ticketId": self.listings[side].pop()})
         eventually(lambda: self.confirmations_to(buyer) >= mails + 9)
 

@@ -60,8 +60,9 @@ class Person:
         self.does("POST", f"shows/{show['id']}/publish")
         return show["id"]
 
-    def scan(self, ticket, **more):
-        return self.tries("POST", "check-ins", code=ticket["code"], **more)
+    def scan(self, ticket, late=True, **more):
+        """Most shows of the tests are years away, so by default staff press "Admit anyway"."""
+        return self.tries("POST", "check-ins", code=ticket["code"], late=late, **more)
 
     def hire(self, **body):
         link = self.does("POST", "staff-links", label="Gate", **body)

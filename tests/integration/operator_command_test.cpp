@@ -256,7 +256,7 @@ TEST_CASE("a token is revoked by itself, too, and stands in no log for that") {
 }
 
 // They are the service's. But whoever had found the token may have made one.
-TEST_CASE("whoever revokes a token hears which webhooks of its service go on") {
+TEST_CASE("whoever revokes a token hears which webhooks of its service have stopped") {
   const TempDir folder;
   const ServerProcess server{folder / "data"};
   const auto token = [&] {
@@ -277,7 +277,7 @@ TEST_CASE("whoever revokes a token hears which webhooks of its service go on") {
               .put("/api/subscriptions/sales", hook, {{"Authorization", "Bearer " + second}})
               .status == 201);
   const auto said = revoke(second);
-  CHECK_MESSAGE(said.find("sales to https://example.com/hook") != std::string::npos, said);
+  CHECK_MESSAGE(said.contains("sales to https://example.com/hook: stopped"), said);
 }
 
 // As after a deployment under one's feet: it was an abort.

@@ -54,7 +54,7 @@ class Extras(OfficeShop):
         self.assertEqual([picked(row, "extra", "price", "tax rate")
                           for row in self.rows(f"shows/{show}/extras.csv")],
                          [["Wine", "5.95", "19"]] * 2 + [["Roof fund", "10", ""]])
-        door = self.seller.does("POST", "check-ins", code=ticket["code"], details=True)
+        door = self.seller.does("POST", "check-ins", code=ticket["code"], details=True, late=True)
         self.assertEqual(door["extras"], [{"name": "Wine", "quantity": 2}])
         self.assertIn("2 × Wine", self.only_mail(self.ann, "Your ticket").text)
 

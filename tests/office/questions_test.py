@@ -34,7 +34,7 @@ class Questions(OfficeShop):
                 for row in self.rows(f"shows/{self.show}/sales.csv")]
 
     def scanned(self, ticket):
-        return self.seller.does("POST", "check-ins", code=ticket["code"], details=True)
+        return self.seller.does("POST", "check-ins", code=ticket["code"], late=True, details=True)
 
     def test_answers_reach_the_ticket_the_door_and_the_export(self):
         ticket, _ = self.book()
@@ -119,6 +119,7 @@ class Questions(OfficeShop):
         ticket, other = self.book()
         for each in ticket, other:
             self.ann.transfer(each, self.ben)
+        self.assertEqual(self.answers(ticket), ["yes"])  # the consent
         self.ann.close_account()
         eventually("the erasure", lambda: self.answers(ticket) == [])
 

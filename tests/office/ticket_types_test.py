@@ -49,9 +49,11 @@ class TicketTypes(OfficeShop):
         show = self.show(-50, 24, entry="daily")
         [ticket] = self.ann.book(show)
         for days_ago in 2, 0, 1:
-            scans = together(*[lambda: self.seller.scan(ticket, ageMs=days_ago * DAY_MS)] * 4)
+            scans = together(*[lambda: self.seller.scan(ticket, late=False,
+                                                        ageMs=days_ago * DAY_MS)] * 4)
             self.assertEqual(sorted(scans), ["201"] + ["409 already_admitted"] * 3, days_ago)
-        self.assertEqual(self.seller.scan(ticket, ageMs=4 * DAY_MS), "409 outside_entry_time")
+        self.assertEqual(self.seller.scan(ticket, late=False, ageMs=4 * DAY_MS),
+                         "409 outside_entry_time")
         self.seller.does("DELETE", f"check-ins/{ticket['id']}")
         [listed] = self.seller.does("GET", f"door/lists/{show}")
         self.assertEqual([listed["status"], listed["entry"]["daily"]], ["valid", True])
@@ -71,7 +73,7 @@ class TicketTypes(OfficeShop):
             self.assertIn(f"Too {word}", refused.text)
             self.assertEqual([self.seller.scan(ticket, late=True) for _ in range(2)],
                              ["201", "409 already_admitted"])
-        self.assertEqual(self.seller.scan(self.ann.book(self.show(0, **rule))[0]), "201")
+        self.assertEqual(self.seller.scan(self.ann.book(self.show(0, **rule))[0], late=False), "201")
 
     def test_staff_admit_a_latecomer_of_a_near_date_of_the_same_production(self):
         made = self.seller.does("POST", "productions", title="Tour", venue="Cave", timeZone="UTC",

@@ -116,7 +116,7 @@ class Changes(SharedShop):
             "GET", "tickets?q=masquerade")] == [offered["id"]])
         self.assertEqual(self.visitor.does("GET", f"tickets/{kept['id']}")["title"], "Masquerade")
         self.assertEqual(self.ben.reserve(offered["id"])["ticket"]["title"], "Masquerade")
-        self.assertEqual(self.seller.does("POST", "check-ins", code=kept["code"])["title"],
+        self.assertEqual(self.seller.does("POST", "check-ins", code=kept["code"], late=True)["title"],
                          "Masquerade")
 
     def test_a_cancellation_after_a_move_names_the_new_date(self):

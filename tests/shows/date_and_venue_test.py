@@ -103,7 +103,7 @@ class BesideTheTitle(SharedShop):
             "wallet": self.ann.does("GET", "wallet/bought")[0],
             "order of a resale": self.ben.reserve(offered["id"]),
             "look-up": self.seller.does("POST", "door/look-up", email=self.ann.email)[0],
-            "check-in": self.seller.does("POST", "check-ins", code=ticket["code"]),
+            "check-in": self.seller.does("POST", "check-ins", code=ticket["code"], late=True),
             "second check-in": self.seller.call("POST", "check-ins", code=ticket["code"]).json}
         for name, answer in answers.items():
             with self.subTest(name):

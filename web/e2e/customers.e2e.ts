@@ -30,6 +30,7 @@ test('a user confirms the address, resets and changes the password, and closes t
   const visitor = await house.visitor(phone);
   const { page } = visitor;
   await visitor.goto(pathIn((await inbox.take(email, /^Confirm/)).text));
+  await page.getByRole('button', { name: 'Confirm my address' }).click();
   await page.getByText('Your address is confirmed.').waitFor();
 
   await visitor.goto('/auth/signin');

@@ -153,6 +153,7 @@ test('an on-sale, the door and the end of the month', async () => {
   for (const [count, { code = '' }] of passes.slice(0, 3).entries()) {
     await fill(page, { 'Ticket code': code });
     await press(page, 'Check');
+    await press(page, 'Admit anyway'); // the show is years away
     await sees(page, new RegExp(`^${count + 1} of`));
   }
   await keep('door-scanner', page.getByRole('main').getByText('Hamlet', { exact: true }).first(), page.getByLabel('Ticket code'));

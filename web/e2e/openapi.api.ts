@@ -86,7 +86,7 @@ test("the responses about a show's holds, changes, resales and takedown are desc
 
   await seller.ok('PUT', `/api/shows/${showId}`, { address: '1 Market Square', doorsAt: '2047-06-14T18:30', endsAt: '2047-06-14T21:00' });
   await expect.poll(() => buyer.ok('GET', `/api/orders/${paid.id}/history`)).toContainEqual(expect.objectContaining({ event: 'show_changed' }));
-  await expect.poll(() => seller.call('POST', '/api/check-ins', { ticketId: paid.ticket.id })).toMatchObject({ status: 201, body: { show: { id: showId } } });
+  await expect.poll(() => seller.call('POST', '/api/check-ins', { ticketId: paid.ticket.id, late: true })).toMatchObject({ status: 201, body: { show: { id: showId } } });
   await seller.ok('POST', '/api/door/look-up', { email: (await userOf(buyer)).email });
   for (const read of ['seller/sales', 'users/me/export', `door/lists/${showId}`]) await seller.ok('GET', `/api/${read}`);
 

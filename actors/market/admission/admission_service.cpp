@@ -9,6 +9,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/admission_lists.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/door_tasks.hpp"
@@ -100,6 +101,7 @@ class Service final : public AdmissionService {
         co_return rejected_as(Rejection::not_owner);
       co_return std::vector<Pass>{};
     }
+    test_sales_.learn(id, *order.state);
     const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
     auto passes = co_await passes_in(id, *order.state, user, found.tickets, *ring.state);
     co_return co_await withhold_codes(std::move(user), std::move(passes));
@@ -146,6 +148,7 @@ class Service final : public AdmissionService {
   }
 
   KeyRing& keys() override { return keys_; }
+  TestSaleCache& test_sales() override { return test_sales_; }
 
   Task<StaffLink> staff_link(std::string token, TimeMs deadline) override {
     const auto id = door_staff_in(token);
@@ -251,6 +254,7 @@ class Service final : public AdmissionService {
   RemoteQueries& queries_;
   const AdmissionLists lists_;
   KeyRing& keys_;
+  TestSaleCache test_sales_;
   std::mutex mutex_;  // guards the members below
   Steady::time_point takedowns_expire_;
   std::vector<Callback<std::monostate>> refreshing_;

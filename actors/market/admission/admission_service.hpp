@@ -15,6 +15,7 @@ namespace usher {
 
 class ListReaders;
 class RemoteQueries;
+class TestSaleCache;
 struct OrderWithTickets;
 
 // A sold ticket as one user may see it.
@@ -63,6 +64,7 @@ class AdmissionService {
   virtual Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page) = 0;
 
   [[nodiscard]] virtual KeyRing& keys() = 0;
+  [[nodiscard]] virtual TestSaleCache& test_sales() = 0;
 
   // The link of this token, or not_found.
   virtual Task<StaffLink> staff_link(std::string token, TimeMs deadline) = 0;

@@ -1,8 +1,13 @@
 #include "actors/market/admission/entry.hpp"
 
+#include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/test_sales.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 
@@ -34,6 +39,37 @@ std::vector<Ticket::EntryTimes> entry_times(const ShowSummary& show, TimeMs at) 
           {category,
            {when.starts_at - rule.opens_before_ms, when.starts_at + rule.closes_after_ms}});
   return times;
+}
+
+std::vector<Ticket::EntryTimes> door_times(const ShowSummary& show, TimeMs at, DoorKind door) {
+  const Occasion& when = show.occasion;
+  Ticket::Period open{
+      std::min(when.starts_at - early_entry_ms, when.doors_at.value_or(when.starts_at)),
+      when.end()};
+  if (door == DoorKind::one_show)
+    open = {std::min(open.from, entry_rules::day_around(when.starts_at, when.time_zone).from),
+            std::max(open.until, entry_rules::day_around(when.end() - 1, when.time_zone).until)};
+  std::vector<Ticket::EntryTimes> times = entry_times(show, at);
+  for (std::uint64_t category = 0; category < show.categories.size(); ++category)
+    if (!show.entry_rules.contains(category)) times.push_back({category, open});
+  return times;
+}
+
+Task<Seen<Ticket>> admit_ticket(Invocation call, TicketId id, Ticket::CheckIn scan) {
+  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
+  if (takes_real_money(call.market)) {
+    const auto ticket = co_await call.market.tickets.get(id, call.deadline());
+    // A code belongs to one sale, so a resale after this read cannot make it valid. The ticket's
+    // own refusals come first, so that a stranger learns nothing about the sale.
+    if (ticket.state->is_checked_by(scan.staff) && ticket.state->valid_code() == scan.code) {
+      const bool is_test = co_await is_test_sale(call, ticket.state->sale()->order);
+      if (is_test)
+        co_return rejected_as(Rejection::ticket_void,
+                              phrase("This is a test ticket. No real money was paid for it"));
+    }
+  }
+  const Ticket::Command command = std::move(scan);
+  co_return co_await call.market.tickets.ask(id, command, call.ask_options());
 }
 
 bool are_neighbouring_slots(const ShowSummary& door, const ShowSummary& other) {

@@ -79,12 +79,13 @@ Task<Seen<DoorStaff>> revoke_staff_link(Invocation call, UserId seller, StaffLin
 }
 
 // A rejection means that the seller has no links, or that one has been revoked meanwhile.
-Task<> revoke_staff_links(Invocation call, UserId seller) {
+Task<> revoke_staff_links(Invocation call, UserId seller, StaffLinkFilter is_ended) {
   const auto staff = co_await attempt(staff_links::read(call, seller));
   if (!staff && std::holds_alternative<Failure>(staff.error().why))
     co_return tl::unexpected{staff.error()};
   if (!staff) co_return {};
   for (const StaffLink& link : staff->state->links) {
+    if (is_ended && !is_ended(link)) continue;
     const auto revoked = co_await attempt(revoke_staff_link(call, seller, link.id));
     if (!revoked && std::holds_alternative<Failure>(revoked.error().why))
       co_return tl::unexpected{revoked.error()};

@@ -3,6 +3,7 @@
 // removed first, so every link that works is listed.
 #pragma once
 
+#include <functional>
 #include <optional>
 
 #include "actors/market/core/task.hpp"
@@ -17,6 +18,8 @@ namespace usher {
 // Both can be repeated, and answer with the seller's record.
 Task<Seen<DoorStaff>> grant_staff_link(Invocation call, DoorStaffId named, StaffLink link);
 Task<Seen<DoorStaff>> revoke_staff_link(Invocation call, UserId seller, StaffLinkId id);
-Task<> revoke_staff_links(Invocation call, UserId seller);
+using StaffLinkFilter = std::function<bool(const StaffLink&)>;
+// All of the seller's links, or those that the filter selects.
+Task<> revoke_staff_links(Invocation call, UserId seller, StaffLinkFilter is_ended = {});
 
 }  // namespace usher

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "actors/market/admission/staff_links.hpp"
+#include "actors/market/customers/team_changes.hpp"
 #include "actors/market/organisations/founding.hpp"
 
 namespace usher::activity {
@@ -17,7 +19,7 @@ Step note_block(Invocation call, UserId user, bool is_blocked, SellerStep then) 
   const auto all = co_await organisations_of(call, user);
   const Organisation::Command note = Organisation::NoteBlock{user, is_blocked};
   for (const OrganisationRow& row : all) {
-    const auto noted = co_await change_organisation(call, row.state.seller, note);
+    const auto noted = co_await change_team(call, row.state.seller, note);
     if (!noted.state->depends_on(user) || noted.state->is_blocked() != is_blocked) continue;
     co_await follow_up(call, *noted.state, then);
   }
@@ -58,15 +60,17 @@ Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep 
 
 // The user leaves last, so that a repeat finds the organisation again.
 Step leave_organisations(Invocation call, UserId user, SellerStep stop) {
+  co_await revoke_staff_links(call, user);  // the user's own organisation may have no record
   const auto all = co_await organisations_of(call, user);
   const Organisation::Command dissolve = Organisation::Rule{Organisation::Ruling::dissolve};
   const Organisation::Command leave = Organisation::Remove{user, user};
   for (const OrganisationRow& row : all) {
     if (row.state.depends_on(user)) {
-      co_await change_organisation(call, row.state.seller, dissolve);
+      co_await change_team(call, row.state.seller, dissolve);
+      co_await revoke_staff_links(call, row.state.seller);
       co_await follow_up(call, row.state, stop);
     }
-    co_await change_organisation(call, row.state.seller, leave);
+    co_await change_team(call, row.state.seller, leave);
   }
   co_return {};
 }

@@ -3,6 +3,7 @@
 #include "actors/market/admission/staff_links.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/blocking.hpp"
+#include "actors/market/customers/team_changes.hpp"
 #include "actors/market/organisations/founding.hpp"
 #include "actors/market/organisations/oversight.hpp"
 
@@ -10,6 +11,7 @@ namespace usher {
 
 Task<> end_grants(Invocation call, UserId user) {
   if (!all_nodes_read_release_0_5()) co_return {};
+  co_await revoke_staff_links_made_by(call, user);
   co_await distrust_member(call, user, /*has_changed_hands=*/true);
   co_return co_await revoke_staff_links(call, user);
 }

@@ -7,8 +7,8 @@
 
 namespace usher {
 
-// Ends all access that earlier users of the account have granted: invitations, API keys, and the
-// members and staff links of its own organisation.
+// Ends all access that earlier users of the account have granted: invitations, API keys, staff
+// links, and the members of its own organisation.
 Task<> end_grants(Invocation call, UserId user);
 
 // Records that whoever uses the account reads its mail. With `removes_password`, the reader of the

@@ -131,6 +131,7 @@ Task<MailFacts> facts_of_basket(Invocation call, MailRequest request, Seen<Order
   if (facts.basket.is_exchange)
     facts.basket.fee =
         co_await fee_text(call, OrderId::parse(request.about).value(), currency, language);
+  facts.order.is_test = books_of(basket.mode) != PaymentMode::live;
   facts.order.is_at_counter = basket.for_orders.counter.has_value();
   for (const BasketPart& part : basket.parts) {
     if (part.kind != BasketPart::Kind::order) continue;

@@ -7,6 +7,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/gifts.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
@@ -101,6 +102,7 @@ OrderNow order_now(const Order::State& order) {
   now.is_called_off = order.is_called_off;
   now.is_gift_card = order.gift_card.has_value();
   now.is_lost = order.is_lost.has_value();
+  now.is_test = was_paid_as_test(order);
   now.is_at_counter = order.counter() != nullptr;
   now.repays_reseller = order.resale && !order.resale->by_payout;
   now.has_new_codes = order.guest && order.guest->link_at > order.ended_at;
@@ -242,6 +244,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
+  if (std::ranges::any_of(facts.tickets, &PrintedTicket::is_test)) facts.order.is_test = true;
   if (!gives_back(request.kind)) co_return facts;
   const auto pass = co_await attempt(
       call.market.admission.pass_of(std::get<TicketId>(id), request.to, call.deadline()));

@@ -15,6 +15,10 @@ class OrderLetter : Letter {
 
   [[nodiscard]] MailText text() const;
 
+  [[nodiscard]] std::string test_notice() const {
+    if (!details_.order.is_test) return {};
+    return line("This is a test. It is not valid once the shop takes real money.") + '\n';
+  }
   [[nodiscard]] std::string preface() const {
     if (details_.has_lost_account)
       return line(
@@ -732,7 +736,7 @@ MailText OrderLetter::text() const {
 MailText mail_text(const MailRequest& request, const MailDetails& details) {
   const OrderLetter letter{request, details};
   MailText text = letter.text();
-  text.body.insert(0, letter.preface());
+  text.body.insert(0, letter.preface() + letter.test_notice());
   return text;
 }
 

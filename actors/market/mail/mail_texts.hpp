@@ -47,6 +47,7 @@ struct OrderNow {
   bool has_invoice = false;
   bool is_gift_card = false;
   std::vector<Occasion> season_nights = {};  // of a renewal, the earliest first
+  bool is_test = false;
   bool gets_fee_back = false;  // of a return or an exchange before its show was cancelled
   // Of an order that is paid later.
   TimeMs pay_by = 0;

@@ -2,6 +2,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/entry.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/organisations/membership.hpp"
@@ -48,6 +49,13 @@ void add_rule_of_entry(PrintedTicket& page, const Ticket::State& ticket, const S
     page.facts.push_back({language.say("Entry"),
                           at(times->allowed.from) + '\n' +
                               language.say("until {text}", {{"text", at(times->allowed.until)}})});
+}
+
+void mark_as_test(PrintedTicket& page, const Language& language) {
+  page.is_test = true;
+  page.facts.insert(page.facts.begin(),
+                    {language.say("TEST"), language.say("No real money was paid")});
+  page.note = language.say("This is a test. It is not valid once the shop takes real money.");
 }
 
 PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
@@ -116,8 +124,13 @@ Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
   for (const Pass& pass : passes)
     if (!pass.code.empty())
       pages.push_back(page_for(pass, show, order.state.get(), currency, language));
+  if (pages.empty()) co_return pages;
+  const bool is_test = co_await is_test_sale(call, passes.front().order);
   const auto brand = co_await attempt(call.market.identity.brand(call));
-  for (PrintedTicket& page : pages) page.brand = brand.value_or(nullptr);
+  for (PrintedTicket& page : pages) {
+    page.brand = brand.value_or(nullptr);
+    if (is_test) mark_as_test(page, language);
+  }
   co_return pages;
 }
 
@@ -135,6 +148,7 @@ Task<std::vector<PrintedTicket>> printable_gift_card(Invocation call, Order::Sta
   page.note = language.say(
       "Enter this code when you pay for tickets, or show it at the box office. It does not expire, "
       "and can be spent in parts. Whoever has it can spend it.");
+  if (was_paid_as_test(card)) mark_as_test(page, language);
   const auto brand = co_await attempt(call.market.identity.brand(call));
   page.brand = brand.value_or(nullptr);
   co_return std::vector<PrintedTicket>(1, page);

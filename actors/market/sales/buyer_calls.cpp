@@ -7,7 +7,9 @@
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/local_reads.hpp"
 #include "actors/market/core/task_group.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -74,6 +76,9 @@ struct PlaceOrder {
           co_await claim(market, {wanted.key, call.deadline()}, hold.order.bytes());
       hold.order = OrderId{claimed.id};
     }
+    if (const PaymentMode mode = market.ledger.gateway().mode();
+        books_of(mode) != PaymentMode::live)
+      hold.test_mode = mode;
     const bool is_for_guest = hold.guest || (hold.counter && hold.buyer.text.empty());
     if (is_for_guest) hold.buyer = guest_of(hold.order);
     auto placed = co_await attempt(allocate(call, wanted.show, hold, wanted.code));

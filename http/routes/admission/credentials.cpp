@@ -13,6 +13,7 @@
 #include "http/routes/inputs.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -95,6 +96,7 @@ Reply add_link(bool is_replay, Context& context, const Request& request, const J
   const auto label = co_await door_label_in(body, "label");
   const auto show_id = co_await optional_id<ShowId>(body, "showId");
   if (show_id) co_await show_summary_for(context.call_by(seller), Action::admit, *show_id);
+  const auto caller = co_await user_or_key(context, request);
   const auto attempt = co_await attempt_of(context, request);
   const Ticket::Staff wanted{seller, show_id};
   const DoorStaffId record = record_for(wanted);
@@ -103,10 +105,13 @@ Reply add_link(bool is_replay, Context& context, const Request& request, const J
                           .label = label,
                           .staff = wanted,
                           .digest = staff_token_digest(token),
-                          .created_at = context.market.now()};
+                          .created_at = context.market.now(),
+                          .by = caller.user};
   auto asking = is_replay ? context.market.admission.staff(seller, context.deadline())
                           : grant_staff_link(context.call_by(seller), record, granted);
   const auto staff = co_await std::move(asking);
+  // A removal since the first check may not have found this link. Its token is then never told.
+  co_await seller_for(context, request, Action::manage_staff_links);
   for (const StaffLink& link : staff.state->links) {
     if (link.id != granted.id) continue;
     // The first request came before the cluster's upgrade.

@@ -1,8 +1,10 @@
 // What a holder does with a ticket: show it, give it away, replace its code, sell it again.
 #include <map>
+#include <set>
 #include <utility>
 
 #include "actors/market/admission/resale.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/price_text.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "http/front/json.hpp"
@@ -44,12 +46,16 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
     const Order::Payment* paid = order ? order->state->captured_payment() : nullptr;
     is_season[pass.order] = paid && paid->basket() && paid->basket()->is_season;
   }
+  std::set<OrderId> orders;
+  for (const Pass& pass : passes)
+    if (pass.ticket.sale()) orders.insert(pass.order);
+  const auto tests = co_await test_sales_among(context.call_by({}), std::move(orders));
   std::string body;
   JsonWriter json{body};
   if (shape == Shape::list) json.begin_array();
   for (const Pass& pass : passes)
     write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
-               context.options.currency(), is_season[pass.order]);
+               context.options.currency(), is_season[pass.order], tests.has(pass.ticket));
   if (shape == Shape::list) json.end_array();
   co_return private_json(200, std::move(body));
 }

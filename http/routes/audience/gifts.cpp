@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -62,8 +63,9 @@ Reply preview_gift(Context& context, const Request&, const GiftId& gift) {
   for (const TicketRow& row : tickets)
     if (row.state.listing.show) ids.push_back(*row.state.listing.show);
   const auto shows = co_await occasions_of(context.call_by({}), std::move(ids));
+  const auto tests = co_await test_sales_of(context.call_by({}), tickets);
   const auto write = [&](JsonWriter& json, const TicketRow& row) {
-    write_gift_ticket(json, row.id, row.state, shows);
+    write_gift_ticket(json, row.id, row.state, shows, tests.has(row.state));
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(tickets, write); }));
 }

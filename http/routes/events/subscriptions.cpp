@@ -200,6 +200,12 @@ Reply put_subscription(Context& context, const Request& request, Told& meant) {
   const auto& limits = context.market.subscriptions.limits();
   auto definition = co_await read_definition(
       meant.body, limits, context.market.subscriptions.webhooks(), meant.caller.grant.subjects);
+  if (!definition.url.empty()) {
+    // It would outlast the account's rights, like a service token.
+    if (meant.caller.is_operator && !has_operator_token(context.options.auth, request))
+      co_return not_authorized();
+    definition.put_by = meant.caller.token ? id_text(*meant.caller.token) : "operator";
+  }
   auto begin = co_await read_start(meant.body);
   auto& door = context.market.subscriptions;
   co_await look_once(context, meant);

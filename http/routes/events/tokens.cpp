@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/events/delivery/token_revocation.hpp"
 #include "base/hex.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -67,8 +68,7 @@ Reply delete_token(Context& context, const Request& request) {
   const auto bytes = from_hex(request.path_param("id"));
   if (!bytes || bytes->size() != id.bytes.size()) co_return not_found();
   std::copy(bytes->begin(), bytes->end(), id.bytes.begin());
-  ServiceToken::Command command = ServiceToken::Revoke{};
-  co_await context.market.subscriptions.ask(id, std::move(command), context.ask_options());
+  co_await revoke_service_token(context.call_by({}), id, id_text(id));
   hear_of_revocation(context, id);
   co_return no_content();
 }

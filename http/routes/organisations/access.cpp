@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/customers/team_changes.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -32,8 +33,8 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
   const auto* removal = std::get_if<Organisation::Remove>(&command);
   if (!removal || removal->user != asked.user)
     co_await caller_at(context.call_by(asked.user), asked.seller);  // for its second factor
-  const auto changed = co_await attempt(
-      change_organisation(context.call_by(asked.user), asked.seller, std::move(command)));
+  const auto changed =
+      co_await attempt(change_team(context.call_by(asked.user), asked.seller, std::move(command)));
   if (changed) co_return *changed;
   if (adds && asked.seller == asked.user && is(changed.error(), Rejection::not_found))
     co_return tl::unexpected{error_response(400, code::invalid_organisation,

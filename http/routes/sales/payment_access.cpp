@@ -1,6 +1,7 @@
 #include "http/routes/sales/payment_access.hpp"
 
 #include "actors/market/admission/guest_links.hpp"
+#include "actors/market/admission/own_answers.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/parts.hpp"
@@ -64,6 +65,11 @@ Reply render_sale(Context& context, OrderId id, Seen<Order> order, SaleViewer vi
   if (state.season() && viewer.is_buyer && order_of_guest(state.buyer))
     viewer.season_tokens = co_await payment_access::season_tokens(context.call_by({}), order);
   const Occasions shows = co_await occasions_for(context, *order.state);
+  if (state.answers && !viewer.is_buyer) {
+    std::vector<OrderRow> rows(1, {id, order.version, state});
+    rows = co_await with_own_answers(context.call_by({}), std::move(rows));
+    order.state = std::make_shared<const Order::State>(std::move(rows.front().state));
+  }
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            write_sale(json, id, *order.state, viewer, context.options.currency(),
                                       shows);

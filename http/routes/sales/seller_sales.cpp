@@ -1,6 +1,7 @@
 // What the signed-in seller has sold: /api/seller/sales and /api/seller/totals.
 #include <utility>
 
+#include "actors/market/admission/own_answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
@@ -17,9 +18,10 @@ namespace {
 Reply list_seller_sales(Context& context, const Request& request, const UserId& seller,
                         Paging& paging) {
   while (true) {
-    const auto page = co_await page_from(context.market.payments.sales_of(seller, paging.wanted));
+    auto page = co_await page_from(context.market.payments.sales_of(seller, paging.wanted));
     paging.wanted.after = page.next;
     if (page.rows.empty() && page.next) continue;  // only unsold tickets so far
+    page.rows = co_await with_own_answers(context.call_by({}), std::move(page.rows));
     const Occasions shows = co_await occasions_for(context, page.rows);
     const auto write = [&](JsonWriter& json, const OrderRow& row) {
       write_sale(json, row.id, row.state, {.is_seller = true}, context.options.currency(), shows);

@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "http/front/json.hpp"
 #include "http/views/json_views.hpp"
@@ -55,6 +56,7 @@ void write_found_order(JsonWriter& json, const OrderRow& row, const Addresses* a
   json.field("createdAt", iso_time(order.placed_at)).field("title", order.ticket.title);
   found_order::write_buyer(json.key("buyer"), order, addresses);
   json.field("resale", order.resale.has_value());
+  if (was_paid_as_test(order)) json.field("test", true);
   if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   write_ordered_tickets(json, order, currency);
   write_occasion(json, order.show_id(), shows);

@@ -200,8 +200,11 @@ void SalesCsv::add_sale(const TicketRow& ticket, const Sale& sale, const Ticket:
 std::string SalesCsv::take() {
   begin_lines();
   for (const auto& [id, order] : orders_)
-    for (const FormerTicket& each : order.former)
-      add_line({each.seat, id, &order, order.buyer, each.status, order.is_resale});
+    for (const FormerTicket& each : order.former) {
+      Line line{each.seat, id, &order, order.buyer, each.status, order.is_resale};
+      line.is_passed_on = each.status == "resold";
+      add_line(line);
+    }
   return std::move(text_);
 }
 
@@ -249,8 +252,8 @@ void SalesCsv::add_line(const Line& line) {
                    amount(parts.tax)});
   append_answers([&](const Question& question) -> std::string_view {
     for (const auto& [ticket, answer] : order.answers)
-      if (answer.question == question.id &&
-          (!ticket || (ticket == seat.ticket && !line.is_passed_on)))
+      if (answer.question == question.id && !line.is_passed_on &&
+          (!ticket || ticket == seat.ticket))
         return answer.value;
     return {};
   });

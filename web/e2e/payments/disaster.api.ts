@@ -46,7 +46,7 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
 
   const bookings: Booking[] = [];
   const passesOf = ({ buyer, orderId }: Booking) => buyer.ok<Pass[]>('GET', `/api/orders/${orderId}/tickets`);
-  const scan = (pass?: Pass) => seller.call('POST', '/api/check-ins', { code: pass?.code });
+  const scan = (pass?: Pass) => seller.call('POST', '/api/check-ins', { code: pass?.code, late: true });
   const book = async (buyer: Caller) => {
     const { id } = await buyer.ok('POST', '/api/orders', { showId: show.id, items: [{ category: 'Floor', quantity: 1 }] });
     const booking: Booking = { buyer, orderId: id };

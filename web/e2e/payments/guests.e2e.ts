@@ -112,6 +112,9 @@ test('support corrects the address, the order joins an account, and both tickets
 
   await owner.signUpByForm();
   await owner.goto(link);
+  await expectCodes(owner.page, 2);
+  await owner.page.reload();
+  await owner.page.getByRole('button', { name: 'Add it to my account' }).click();
   await owner.page.getByRole('button', { name: 'Resell' }).first().waitFor();
   await owner.goto('/');
   await owner.goto(revoked);

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "actors/market/domain/rejection.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -49,6 +50,8 @@ struct Subscription {
     std::uint64_t deliveries_max = 10;    // then it is a dead letter
     bool waits_behind_letters = false;  // the later events of its aggregate do, until it is settled
     std::string url;                    // a webhook: Usher sends them there. Empty: members ask
+    // Of a webhook: the ID of the service token that put it last, or "operator".
+    AddedField<std::string, 15> put_by = {};
     bool operator==(const Definition&) const = default;
   };
   struct Start {

@@ -19,7 +19,13 @@ struct StaffLink {
   Ticket::Staff staff;
   std::string digest;
   TimeMs created_at = 0;
+  AddedField<UserId, 15> by = {};  // the link ends when this user may no longer make one
   bool operator==(const StaffLink&) const = default;
+
+  // A link that does not name its maker may be from anybody who had the right by then.
+  [[nodiscard]] bool may_be_from(const UserId& user, TimeMs entitled_since) const {
+    return by ? *by == user : entitled_since <= created_at;
+  }
 };
 
 struct DoorStaff {

@@ -22,6 +22,7 @@ struct PrintedTicket {
   std::shared_ptr<const Brand> brand = {};  // the same for all pages; may be null
   std::string day = {};                     // of its show, for the name of a file
   std::string seat = {};                    // likewise
+  bool is_test = false;                     // its facts and its note say so
 };
 
 // Takes milliseconds: call it on a worker. Returns an empty string on failure.

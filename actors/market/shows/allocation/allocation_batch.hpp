@@ -76,7 +76,8 @@ class AllocationBatch {
   void plan(Placement placement);
   [[nodiscard]] bool stage_order(const Placement& placement);
   [[nodiscard]] bool stage_records(const Placement& placement, const Allocator::Hold& hold);
-  void complete_at_once(const Placement& placement, const AtCounter* counter);
+  void complete_at_once(const Placement& placement, const Allocator::Hold& hold,
+                        const AtCounter* counter);
   [[nodiscard]] Seen<Allocator> answer_with_order(const OrderId& id) const;
   [[nodiscard]] Seen<Allocator> answer_from_stock(const Allocator::Command& command) const;
 

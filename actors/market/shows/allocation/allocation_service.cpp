@@ -95,9 +95,12 @@ AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_or
 
 Task<Seen<Allocator>> AllocationService::allocate(ShowId show, Allocator::Command command,
                                                   TimeMs deadline) const {
+  auto* hold = std::get_if<Allocator::Hold>(&command);
+  // Orders go on during an upgrade.
+  if (hold && hold->test_mode && !all_nodes_read(command)) hold->test_mode.reset();
   if (!all_nodes_read_shows() || !all_nodes_read(command))
     return answered<Seen<Allocator>>(awaits_upgrade());
-  if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
+  if (hold) {
     hold->live_orders_max = live_orders_max_;
     if (unpaid_places_max_ != 0 && all_nodes_read_release_0_4())
       hold->unpaid_places_max = unpaid_places_max_;

@@ -150,6 +150,7 @@ struct Allocator {
     // Hashes of the buyer's session and mailbox. Buyers who share one also share the show's limit.
     AddedField<std::vector<std::uint64_t>, 14> ties = {};
     AddedField<OrderAdditions, 14> additions = {};
+    AddedField<PaymentMode, 15> test_mode = {};  // of the shop, for an order that is free
 
     [[nodiscard]] const PayLater* pay_later() const {
       return additions && additions->pay_later ? &*additions->pay_later : nullptr;

@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
-import { ErrorNotice } from '@/components/Notice';
+import { ErrorNotice, Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { send } from '@/lib/api';
 import { once } from '@/lib/intent';
@@ -47,6 +47,7 @@ export function GiftPage(): ReactNode {
               {[occasionText(ticket.show), seatText(ticket)].filter(Boolean).join(' · ')}
             </p>
           ))}
+          {tickets.some(({ test }) => test) && <Notice>{t`This is a test. It is not valid once the shop takes real money.`}</Notice>}
           {user ? (
             <CommandForm label={t`Accept the gift`} fields={[]} run={accept} />
           ) : (

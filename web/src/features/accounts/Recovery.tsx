@@ -1,9 +1,9 @@
 // Resetting a password and confirming an address by a mailed link.
 import { t } from '@lingui/core/macro';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { type CommandField, CommandForm } from '@/components/CommandForm';
-import { ErrorNotice, Notice } from '@/components/Notice';
+import { Notice } from '@/components/Notice';
 import { Page, PageHead, Panel, Section } from '@/components/Page';
 import { ProveAddress } from '@/components/ProveAddress';
 import { useAccount } from '@/lib/account';
@@ -78,17 +78,24 @@ export function ResetPage(): ReactNode {
   );
 }
 
+// Mail filters open links too, and the account may be a stranger's who has typed this address.
 export function ConfirmPage(): ReactNode {
-  const token = linkToken();
-  const { isSuccess, failureReason } = useQuery({
-    queryKey: ['confirmation', token],
-    queryFn: () => send('POST', '/api/users/confirmation/complete', { body: { token }, actsFor: null }),
-    staleTime: Infinity,
-  });
+  const [isConfirmed, setConfirmed] = useState(false);
+  const confirm = async (): Promise<void> => {
+    await send('POST', '/api/users/confirmation/complete', { body: { token: linkToken() }, actsFor: null });
+    setConfirmed(true);
+  };
   return (
     <Page title={t`Confirm your address`} narrow>
       <PageHead title={t`Confirm your address`} />
-      {isSuccess ? <Notice tone="good">{t`Your address is confirmed.`}</Notice> : <ErrorNotice error={failureReason} />}
+      {isConfirmed ? (
+        <Notice tone="good" outcome>{t`Your address is confirmed.`}</Notice>
+      ) : (
+        <Panel>
+          <p>{t`Confirm only if you created this account yourself. It can then receive tickets that are sent to your address.`}</p>
+          <CommandForm label={t`Confirm my address`} fields={[]} run={confirm} />
+        </Panel>
+      )}
       <p><Link to="/account">{t`Your account`}</Link></p>
     </Page>
   );

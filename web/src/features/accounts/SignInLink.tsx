@@ -95,7 +95,7 @@ function Opened({ token, onInvalid }: { token: string; onInvalid: () => void }):
         lead={
           hasPassword
             ? t`This address already has an account with a password.`
-            : t`This confirms your address and signs you in.`
+            : t`This confirms your address, signs you in, and adds the orders that were placed with it as a guest.`
         }
       />
       {hasPassword ? (

@@ -1,7 +1,7 @@
 // A show's guests by name, to print and tick off. It has no codes and no door references.
 import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { Button } from '@/components/Button';
 import { DataTable } from '@/components/DataTable';
 import { Loading } from '@/components/Loading';
@@ -23,6 +23,9 @@ import {
   readAll,
   readNames,
 } from './doorList';
+import { endsAccess, SavedLists } from './savedLists';
+
+const reload_ms = 60_000;
 
 interface Party {
   id: string;
@@ -80,8 +83,13 @@ export function GuestList({ showId, token, organisation, back }: Props): ReactNo
       };
     },
     gcTime: 0,
+    refetchInterval: reload_ms,
   });
-  if (!query.data) return <Loading query={query} />;
+  const isRefused = endsAccess(query.error);
+  useEffect(() => {
+    if (isRefused) void new SavedLists(token, organisation).refuse();
+  }, [isRefused, token, organisation]);
+  if (!query.data || isRefused) return <Loading query={query} />;
   const { parties, show } = query.data;
   const count = parties.reduce((sum, { tickets }) => sum + tickets.length, 0);
   const placesOf = ({ tickets }: Party): string =>
@@ -120,6 +128,7 @@ export function GuestList({ showId, token, organisation, back }: Props): ReactNo
               header: t`Name`,
               cell: ({ name, tickets, order }) => {
                 const notes = [
+                  ...(tickets.some(({ test }) => test) ? [t`Test`] : []),
                   ...tickets.flatMap((ticket) => nameOn(ticket, order) ?? []),
                   ...notesOn(tickets, order),
                 ];

@@ -97,6 +97,7 @@ export function PassCard({ pass, all, name }: { pass: Pass; all: Pass[]; name?: 
             <ButtonLink to="/account">{t`Get a new confirmation link`}</ButtonLink>
           </div>
         )}
+        {pass.test && <Notice>{t`This is a test. It is not valid once the shop takes real money.`}</Notice>}
         {pass.beingRefunded && <Notice tone="wait">{t`A refund of this ticket is under way. Meanwhile the code does not admit, and the ticket cannot change hands.`}</Notice>}
         {pass.disputed && <Notice tone="wait">{t`Its payment is disputed, so it cannot be resold until the bank has decided.`}</Notice>}
         {isReserved && !pass.withdrawalPending && <Notice tone="wait">{t`A buyer has reserved it. Until the reservation ends, the code does not admit. If they pay, the ticket is theirs.`}</Notice>}

@@ -122,7 +122,7 @@ export function Scanner({ showId, token, organisation, change }: Props): ReactNo
           </ul>
         </Section>
       )}
-      <LookUp door={door} codeIn={codeIn} check={check} undo={undo} />
+      {line !== 'unauthorized' && <LookUp door={door} codeIn={codeIn} check={check} undo={undo} />}
       {recent.length > 0 && (
         <Section title={t`Recent scans`}>
           <ul className={css.rows}>

@@ -26,7 +26,7 @@ export function StaffLinks({ userId, organisation, showId }: { userId: string; o
   const address = create.data?.path && create.data.id !== revoke.variables ? window.location.origin + create.data.path : null;
   return (
     <Section title={t`Staff links`}>
-      <p className="soft">{t`A link opens this scanner without an account, and can do nothing else.`}</p>
+      <p className="soft">{t`A link opens this scanner without an account, and can do nothing else. It ends when whoever made it leaves the team or loses the role.`}</p>
       <div className={css.inline}>
         <Form label={t`Create link`} error={null} onSubmit={() => create.mutate()}>
           <Field label={t`Who or where is it for?`} maxLength={60} value={label} onChange={(event) => setLabel(event.target.value)} />

@@ -1,7 +1,7 @@
 // One scanner. Online, the server decides. Offline, the saved list decides, and the scan waits in
 // a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
 import { t } from '@lingui/core/macro';
-import { hasStatus, isTransient, send } from '@/lib/api';
+import { isTransient, send } from '@/lib/api';
 import { answerText } from '@/lib/office';
 import { categoryAt } from '@/lib/categories';
 import { day_ms, locale, ticketNumber } from '@/lib/format';
@@ -13,6 +13,7 @@ import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue, type Dated } from '@/lib/venueTime';
 import { hex, readCode } from './code';
 import { byOrder, type DoorName, holderText, nameOn, notesOn, orderMatcher, readAll, readNames } from './doorList';
+import { endsAccess, isExpired, isLockout, SavedLists } from './savedLists';
 
 const refusals = () => ({
   malformed: t`This is not a ticket code, or it is incomplete`,
@@ -24,6 +25,7 @@ const refusals = () => ({
   beingResold: t`A buyer has reserved its resale, so it does not admit now`,
   beingRefunded: t`A refund of the ticket is under way, so it does not admit`,
   void: t`The ticket was refunded or cancelled`,
+  test: t`This is a test ticket. No real money was paid for it`,
   on_resale: t`The ticket is offered for resale, and may have been sold`,
 });
 
@@ -60,13 +62,10 @@ const answer_ms_max = 3_000;
 const list_age_ms_min = 30_000;
 const list_age_ms_per_ticket = 10;
 const settled_scans_kept = 20;
-const list_cache = 'usher-door'; // lib/session.ts deletes it at sign-out
 
 export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(12)));
 export const timeText = (at: number | string): string => new Date(at).toLocaleString(locale(), { dateStyle: 'short', timeStyle: 'medium' });
 export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
-
-const isLockout = (errors: ErrorEntry[] = []): boolean => errors.some(({ code }) => code === 'role_forbids' || code === 'organisation_blocked');
 
 const alreadyAdmitted = (time: string, device: string | undefined): string => (device ? t`Already admitted at ${time} by ${device}` : t`Already admitted at ${time}`);
 
@@ -90,6 +89,7 @@ export class Door {
   private tickets = new Map<string, DoorTicket>();
   private orders = new Map<string, DoorName>();
   private readonly name: string;
+  private readonly saved: SavedLists;
   private readonly listeners = new Set<() => void>();
   private changes = 0;
   private isSending = false;
@@ -103,6 +103,8 @@ export class Door {
     readonly organisation?: string,
   ) {
     this.name = `usher:door:${showId ?? doorOwner(token, organisation)}`;
+    this.saved = new SavedLists(token, organisation);
+    if (this.saved.isRefused) this.line = 'unauthorized';
     this.turn = this.restoreList().catch(() => undefined);
   }
 
@@ -120,7 +122,7 @@ export class Door {
   labelOf(ticket: DoorTicket): string {
     const category = categoryAt(this.list?.show?.categories ?? [], ticket.categoryIndex)?.name;
     const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
-    return [ticket.title, date, category, seatText(ticket), ticketNumber(ticket.id)].filter(Boolean).join(' · ');
+    return [ticket.test && t`Test`, ticket.title, date, category, seatText(ticket), ticketNumber(ticket.id)].filter(Boolean).join(' · ');
   }
 
   /** Empty if the list has none. Names are not stored with the scans, so an erased one is gone after the next reload. */
@@ -182,6 +184,7 @@ export class Door {
   }
 
   admitAnyway(scan: Scan): Scan {
+    if (this.line === 'unauthorized') return { ...scan, isUncertain: false };
     return this.store({ ...scan, state: 'queued', reason: undefined, isUncertain: false });
   }
 
@@ -196,6 +199,7 @@ export class Door {
   }
 
   async lookUp(query: string): Promise<DoorTicket[]> {
+    this.dropEndedList();
     if (query.includes('@')) {
       const { data } = await send<DoorTicket[]>('POST', '/api/door/look-up', { body: { email: query.trim() }, bearer: this.token, organisation: this.organisation, own: false });
       const found = data.filter((ticket) => ticket.showId === this.showId);
@@ -205,7 +209,7 @@ export class Door {
     const compact = (text: string): string => text.toLowerCase().replace(/[\s,.-]/g, '');
     const wanted = compact(query);
     const isNamed = orderMatcher(query);
-    const isOfOrder = ({ orderId }: DoorTicket): boolean => [this.orders.get(orderId)].some((order) => order && isNamed(order));
+    const isOfOrder = ({ orderId, transferred }: DoorTicket): boolean => [this.orders.get(orderId)].some((order) => order && isNamed(transferred ? { ...order, name: '', answers: [] } : order));
     const matches = (ticket: DoorTicket): boolean =>
       isOfOrder(ticket) ||
       compact(ticket.reference ?? '') === wanted ||
@@ -223,6 +227,7 @@ export class Door {
   /** Call it every few seconds. */
   async sync(): Promise<void> {
     await this.turn;
+    this.dropEndedList();
     await this.sendQueue();
     const isOld = Date.now() - (this.list?.at ?? 0) > list_age_ms_min + list_age_ms_per_ticket * this.tickets.size;
     if (this.isLoading || (this.isListFresh && !isOld && this.line === 'online')) return;
@@ -230,13 +235,14 @@ export class Door {
     try {
       await this.loadList();
     } catch (error) {
-      this.setLine(hasStatus(error, 401) || (hasStatus(error, 403) && isLockout(error.errors)) ? 'unauthorized' : 'offline');
+      this.setLine(endsAccess(error) ? 'unauthorized' : 'offline');
     } finally {
       this.isLoading = false;
     }
   }
 
   private async decide(scan: Scan): Promise<Scan> {
+    this.dropEndedList();
     const read = scan.code === undefined ? undefined : readCode(scan.code, []);
     if (read?.fault === 'malformed') return { ...scan, state: 'refused', reason: refusals().malformed };
     const known = read ? { ...scan, ticketId: read.ticketId, codeId: read.codeId } : scan;
@@ -251,7 +257,7 @@ export class Door {
 
   /**
    * Names the show of a ticket at the door for tickets without a show. Without a show ID the server
-   * admits to all of the seller's shows, so this has to be known before the scan is sent. At a show's
+   * admits to whichever show is on, so this has to be known before the scan is sent. At a show's
    * door the server refuses the ticket and names its show.
    */
   private async otherShowOf(ticketId: string): Promise<string | null> {
@@ -280,6 +286,7 @@ export class Door {
     if (ticket.codeId !== scan.codeId) return refuse(refusals().replaced, true);
     const pause = pauseOf(ticket);
     if (pause) return refuse(pause, true);
+    if (ticket.status === 'void' && ticket.test) return refuse(refusals().test);
     if (ticket.status !== 'valid') return refuse(refusals()[ticket.status], ticket.status === 'on_resale');
     const { from = '', until = '' } = ticket.entry ?? {};
     if (!scan.late && (scan.at < Date.parse(from) || scan.at >= Date.parse(until))) return { ...refuse(t`The ticket admits from ${{ from: timeText(from) }} until ${{ until: timeText(until) }}`), isUntimely: true };
@@ -337,26 +344,36 @@ export class Door {
     const options = { bearer: this.token, organisation: this.organisation };
     list.tickets = await readAll<DoorTicket>(`/api/door/lists/${this.showId ?? 'standalone'}`, options, () => this.setLine('online'));
     // The door works without names, as it must during an upgrade.
-    if (this.showId) list.names = await readNames(this.showId, options).catch(() => this.list?.names);
+    if (this.showId) list.names = await readNames(this.showId, options).catch((error: unknown) => {
+      if (endsAccess(error)) throw error;
+      return this.list?.names;
+    });
     list.keys = (await send<TicketKeys>('GET', '/api/ticket-keys')).data.keys;
     if (this.showId) list.show = await send<List['show']>('GET', `/api/shows/${this.showId}`).then(({ data }) => data, () => this.list?.show);
-    // The Cache API, because a large list does not fit into localStorage.
-    const keep = async (): Promise<void> => (await caches.open(list_cache)).put(`/${this.name}`, new Response(JSON.stringify(list)));
-    await keep().catch(() => undefined);
+    await this.saved.write(this.name, list).catch(() => undefined);
+    if (this.saved.isRefused) return; // since the list was read
     this.isListFresh = true;
     this.adopt(list);
     this.save(this.scans.filter((scan, i, all) => scan.state === 'conflict' || (scan.settledAt ?? Infinity) >= list.at || i >= all.length - settled_scans_kept));
   }
 
   private async restoreList(): Promise<void> {
-    const stored = await caches.match(`/${this.name}`, { cacheName: list_cache });
-    if (stored) this.adopt((await stored.json()) as List);
+    const stored = await this.saved.read<List>(this.name);
+    if (stored) this.adopt(stored);
   }
 
-  private adopt(list: List): void {
+  /** Another tab may have been refused. */
+  private dropEndedList(): void {
+    if (this.saved.isRefused) this.setLine('unauthorized');
+    if (!this.list || !isExpired(this.list.at)) return;
+    this.adopt(undefined);
+    void this.saved.prune().catch(() => undefined);
+  }
+
+  private adopt(list: List | undefined): void {
     this.list = list;
-    this.tickets = new Map(list.tickets.map((ticket) => [ticket.id, ticket]));
-    this.orders = byOrder(list.names ?? []);
+    this.tickets = new Map(list?.tickets.map((ticket) => [ticket.id, ticket]));
+    this.orders = byOrder(list?.names ?? []);
     this.notify();
   }
 
@@ -373,9 +390,15 @@ export class Door {
     this.notify();
   }
 
+  /** Only an answer of the shop ends a refusal. Losing the connection does not. */
   private setLine(line: Door['line']): void {
-    if (line === this.line) return;
+    if (line === 'online') this.saved.accept();
+    if (line === this.line || (line === 'offline' && this.line === 'unauthorized')) return;
     this.line = line;
+    if (line === 'unauthorized') {
+      void this.saved.refuse();
+      this.adopt(undefined);
+    }
     this.notify();
   }
 

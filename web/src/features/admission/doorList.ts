@@ -1,7 +1,6 @@
 // Reads what a door needs to know of a show: its tickets, and the names on their orders.
 import { t } from '@lingui/core/macro';
 import { type Answer, type Options, send } from '@/lib/api';
-import { isolated } from '@/lib/format';
 import { answerText } from '@/lib/office';
 import type { DoorTicket, Schemas } from '@/lib/schema';
 
@@ -30,8 +29,7 @@ export const byOrder = (names: DoorName[]): Map<string, DoorName> =>
 
 /** The buyer of a ticket that was given away is not the person at the door. */
 export function holderText({ transferred }: DoorTicket, order: DoorName | undefined): string {
-  if (!transferred) return order?.name ?? '';
-  return order?.name ? t`Gift from ${{ name: isolated(order.name) }}` : t`Gift`;
+  return transferred ? t`Gift` : (order?.name ?? '');
 }
 
 /** The name on the ticket, if the show has asked for it. */

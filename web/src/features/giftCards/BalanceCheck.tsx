@@ -12,6 +12,7 @@ import { useCurrency } from '@/lib/session';
 export function BalanceCheck(): ReactNode {
   const currency = useCurrency();
   const [balance, setBalance] = useState(0);
+  const [isTest, setTest] = useState(false);
   async function run({ code = '' }: Record<string, string>): Promise<void> {
     const { data } = await send<Schemas['GiftCardBalance']>('POST', '/api/gift-cards/balances', {
       body: { code },
@@ -20,13 +21,16 @@ export function BalanceCheck(): ReactNode {
       throw atField(error, 'code', ['unknown_gift_card']);
     });
     setBalance(data.balance);
+    setTest(data.test === true);
   }
+  const left = t`Balance: ${{ amount: money(balance, currency) }}`;
+  const warning = t`This is a test. It is not valid once the shop takes real money.`;
   return (
     <CommandForm
       label={t`Check the balance`}
       fields={[giftCardField()]}
       run={run}
-      done={t`Balance: ${{ amount: money(balance, currency) }}`}
+      done={isTest ? `${left} · ${warning}` : left}
     />
   );
 }

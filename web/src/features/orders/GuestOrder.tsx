@@ -1,4 +1,4 @@
-// A guest's order. Its link adds it to the reader's account; a token that the browser has kept does so only on request.
+// A guest's order. It joins the reader's account only at the press of a button.
 import { t } from '@lingui/core/macro';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
@@ -13,7 +13,7 @@ import { wayIn } from '@/lib/router';
 import type { Order } from '@/lib/schema';
 import { useCurrentUser } from '@/lib/session';
 import { useShop } from '@/lib/shop';
-import { readStored, writeStored } from '@/lib/storage';
+import { readStored, removeStored, writeStored } from '@/lib/storage';
 import { orderQuery } from './api';
 import { isBasket } from './summary';
 import { useSale } from './useSale';
@@ -28,8 +28,11 @@ export function GuestOrder({ id, isLinked, kept, setGuest, children }: { id: str
   const user = useCurrentUser();
   const { sendsMail } = useShop();
   const { data: order, error } = useQuery(orderQuery(id));
-  const [claims, setClaims] = useState(() => isLinked || readStored<string>('session', wish_name) === id);
+  const [claims, setClaims] = useState(() => readStored<string>('session', wish_name) === id);
+  // A press before signing in counts for the next visit only.
+  useEffect(() => removeStored('session', wish_name), []);
   const isPaid = order?.status === 'complete' && !isBasket(order);
+  if (claims && user === null) setClaims(false);
   const claim = useQuery({
     queryKey: ['claim', id],
     queryFn: () => send('POST', `/api/orders/${id}/claim`, { body: { token: guestToken() } }),

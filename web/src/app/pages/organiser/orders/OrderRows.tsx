@@ -86,6 +86,7 @@ export function OrderRows({
           cell: (order) => (
             <>
               <StandingBadge order={order} />
+              {order.test && <small>{t`Test`}</small>}
               {(order.boxOffice ?? order.resale) && (
                 <small>{order.resale ? t`Resale` : t`Box office`}</small>
               )}
