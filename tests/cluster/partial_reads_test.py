@@ -338,7 +338,7 @@ class Shop(PlacementCase):
             self.assertGreaterEqual(sum(day["tickets"] for day in days), 6)
             self.assertEqual(len(ok(node, "GET", "/api/wallet/bought", headers=fan)), 6)
             self.assertIn(order, str(ok(node, "GET", "/api/users/me/export", headers=fan)))
-            scan = {"code": ticket["code"]}
+            scan = {"code": ticket["code"], "late": True}
             ok(node, "POST", "/api/check-ins", scan)
             self.assertEqual(other.ask("POST", "/api/check-ins", scan)[0], 409)
             events = pages([node], self.old_link, headers={**OPERATOR, **POLL})[0]

@@ -78,7 +78,8 @@ def cap_resale(shop):
 
 def check_in(shop):
     (holder, held), session = shop.held_ticket(), shop.seller.session
-    body = {"code": held["code"], "showId": shop.common_show, "ageMs": 2**53, "device": LABEL}
+    body = {"code": held["code"], "showId": shop.common_show, "ageMs": 2**53, "device": LABEL,
+            "late": True}
     return Call(shop, session, 201, body=body, other={"device": "Another"},
                 read=shop.reader(f"/api/tickets/{held['id']}/code", holder.session),
                 wanted={"status": "admitted"}, undo=lambda: shop.node.call(
