@@ -2580,7 +2580,7 @@ paths:
                 code: {type: string}
                 ticketId: {$ref: '#/components/schemas/Id', description: "Instead of `code`, after a look-up."}
                 codeId: {$ref: '#/components/schemas/Id', description: "With `ticketId`: refuse unless this is still its code."}
-                showId: {$ref: '#/components/schemas/Id', description: "Refuse tickets of other shows."}
+                showId: {$ref: '#/components/schemas/Id', description: "Refuse tickets of other shows. Without it, only a show that is on admits."}
                 scanId: {$ref: '#/components/schemas/Id', description: "Random. A repeat of the admitting scan gets 201 again."}
                 ageMs: {type: integer, minimum: 0, description: How long ago an offline scan was made.}
                 device: {type: string, maxLength: 60}
@@ -2607,7 +2607,7 @@ paths:
                   - allOf: [{$ref: '#/components/schemas/Errors'}, {$ref: '#/components/schemas/DoorTicket'}]
                   - {$ref: '#/components/schemas/Errors'}
         '410':
-          description: "`code_replaced`, `ticket_void` or `code_key_revoked`."
+          description: "`code_replaced`, `code_key_revoked`, or `ticket_void`, which a live shop also answers for a test ticket."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -6695,7 +6695,7 @@ paths:
     delete:
       tags: [subscriptions]
       operationId: revokeServiceToken
-      summary: Revoke a token and close its streams.
+      summary: Revoke a token, close its streams and stop its webhooks.
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -8950,6 +8950,7 @@ components:
       type: object
       required: [balance, currency, sellerId]
       properties:
+        test: {type: boolean, description: 'Present if it was sold while the shop took test money. It cannot be spent in a live shop.'}
         balance: {type: number}
         currency: {type: string}
         sellerId: {type: string}
@@ -9031,7 +9032,7 @@ components:
         guestCheckout: {type: boolean}
         paymentMethods: {type: array, items: {type: string}, description: Present if a payment's `token` may be a confirmation token of Stripe's Payment Element.}
     LegalPage: {type: object, required: [version, text, html], properties: {version: {$ref: '#/components/schemas/Id'}, text: {type: string}, html: {type: string}}}
-    GiftTicket: {type: object, required: [id, title], properties: {id: {$ref: '#/components/schemas/Id'}, title: {type: string}, show: {$ref: '#/components/schemas/ShowFacts'}, showId: {$ref: '#/components/schemas/Id'}, section: {type: string}, row: {type: string}, seat: {type: string}}}
+    GiftTicket: {type: object, required: [id, title], properties: {id: {$ref: '#/components/schemas/Id'}, title: {type: string}, test: {type: boolean, description: Present if it was sold while the shop took test money.}, show: {$ref: '#/components/schemas/ShowFacts'}, showId: {$ref: '#/components/schemas/Id'}, section: {type: string}, row: {type: string}, seat: {type: string}}}
     OrderNumber:
       type: string
       pattern: '^\d{5}-\d{5}$'
@@ -9055,6 +9056,7 @@ components:
         title: {type: string}
         buyer: {type: object, required: [id, name, email], properties: {id: {type: string}, name: {type: string}, email: {type: string}}}
         resale: {type: boolean}
+        test: {type: boolean, description: 'Present if it was sold while the shop took test money.'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
@@ -9131,7 +9133,7 @@ components:
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber'}
-        name: {type: string, description: Empty if the buyer gave none or it was erased.}
+        name: {type: string, description: 'Empty if the buyer gave none, it was erased, or the buyer has nothing left of the order.'}
         answers: {type: array, items: {$ref: '#/components/schemas/Answer'}, description: 'Without consents.'}
         extras: {type: array, items: {$ref: '#/components/schemas/ExtraToHandOut'}}
 
@@ -10091,6 +10093,7 @@ components:
         when: {type: string}
         admittedAt: {type: string, format: date-time}
         received: {type: boolean, description: It came by a transfer.}
+        test: {type: boolean, description: 'Present if it was sold while the shop took test money. It does not admit in a live shop.'}
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
         beingRefunded: {type: boolean, description: "Present while a refund is under way, so the code does not admit and the ticket cannot change hands."}
         disputed: {type: boolean, description: "Present while its payment is disputed, so it cannot be resold."}
@@ -10118,6 +10121,7 @@ components:
         codeId: {$ref: '#/components/schemas/Id'}
         reference: {type: string, description: "As on the holder's ticket. Absent if the ticket is void."}
         transferred: {type: boolean, description: Present if the buyer has given the ticket away.}
+        test: {type: boolean, description: 'Present if it was sold while the shop took test money. In a live shop it is then `void`.'}
         title: {type: string}
         status: {type: string, enum: [valid, admitted, on_resale, void]}
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
@@ -10450,6 +10454,7 @@ components:
             id: {$ref: '#/components/schemas/Id'}
             orderId: {$ref: '#/components/schemas/Id'}
             stripeId: {type: string, description: "The gateway's name for the charge, or `basket` or `box_office`."}
+            test: {type: boolean, description: Present if no real money moved.}
     RefundUpdatedEvent:
       type: object
       description: A refund changed what the buyer is owed or has been sent.

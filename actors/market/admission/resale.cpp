@@ -1,5 +1,6 @@
 #include "actors/market/admission/resale.hpp"
 
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/contact.hpp"
@@ -28,6 +29,9 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
     co_return refusal_during(Ticket::Restriction::dispute);
   if (!decided) co_return offer;
   const auto order = co_await call.market.orders.get(pass.order, call.deadline());
+  if (takes_real_money(call.market) && was_paid_as_test(*order.state))
+    co_return rejected_as(Rejection::ticket_void,
+                          phrase("This is a test ticket. No real money was paid for it"));
   co_await require_undisputed_sources(call, order);
   if (const auto restriction = restriction_of(*order.state, pass.id))
     co_return refusal_during(*restriction);

@@ -13,6 +13,7 @@
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
@@ -72,9 +73,12 @@ Task<bool> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs d
   if (restriction_of(*earlier.state, id) || (!by_payout && !can_resell_by_refund(*earlier.state)))
     co_return rejected_as(Rejection::ticket_withdrawn,
                           phrase("This ticket cannot be resold at present. Nothing was charged"));
+  const Order::Payment* refunded = earlier.state->captured_payment();
+  if (refunded && refunded->is_test() && market.ledger.gateway().mode() == PaymentMode::live)
+    co_return rejected_as(Rejection::ticket_withdrawn,
+                          phrase("This is a test ticket. No real money was paid for it"));
   co_await require_undisputed_sources(call, earlier);
   // The reseller's refund comes out of the seller's payout, so this sale has to replace that.
-  const Order::Payment* refunded = earlier.state->captured_payment();
   co_return by_payout || (refunded && pays_out(*refunded));
 }
 

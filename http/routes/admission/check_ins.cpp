@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "actors/market/admission/entry.hpp"
+#include "actors/market/admission/own_answers.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/order_search.hpp"
@@ -63,7 +65,8 @@ struct Attempt {
   std::optional<ShowSummary> show = {};  // the ticket's
 
   [[nodiscard]] std::vector<Ticket::EntryTimes> times() const {
-    return show ? entry_times(*show, scan.at) : std::vector<Ticket::EntryTimes>{};
+    const DoorKind door = staff.show ? DoorKind::one_show : DoorKind::any_show;
+    return show ? door_times(*show, scan.at, door) : std::vector<Ticket::EntryTimes>{};
   }
 };
 
@@ -141,7 +144,8 @@ RouteTask<> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
 
 // The buyer's name and answers are not about somebody who was given the ticket.
 void write_details(JsonWriter& json, const Attempt& asked, const Ticket::State& ticket,
-                   const HolderDetails& details, const TicketKeys::State& keys) {
+                   const HolderDetails& details, const TicketKeys::State& keys,
+                   const TestSales& tests) {
   const Order::State& order = *details.order.state;
   if (const auto position = order.position_of(asked.ticket);
       position && !ticket.sale()->transferred) {
@@ -151,7 +155,7 @@ void write_details(JsonWriter& json, const Attempt& asked, const Ticket::State& 
   }
   const auto times = asked.times();
   json.key("others").array(details.others, [&](JsonWriter& out, const TicketRow& row) {
-    write_door_ticket(out.begin_object(), row.id, row.state, keys, {}, times);
+    write_door_ticket(out.begin_object(), row.id, row.state, keys, {}, times, tests);
     out.end_object();
   });
 }
@@ -167,7 +171,10 @@ Reply verdict(Context& context, const Request& request, const Attempt& asked,
       ticket.is_checked_by(asked.staff))
     details = co_await attempt(holder_details(context.call_by({}), asked.ticket, ticket));
   const auto keys = co_await attempt(ticket_keys(context));
-  if (!keys) co_return problem(failed_with(Failure::unknown).value());
+  std::vector<TicketRow> shown(1, {asked.ticket, 0, ticket});
+  if (details) shown.insert(shown.end(), details->others.begin(), details->others.end());
+  const auto tests = co_await attempt(test_sales_of(context.call_by({}), shown));
+  if (!keys || !tests) co_return problem(failed_with(Failure::unknown).value());
   std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
   const Occasions shows = co_await read_occasions(context, std::move(wanted));
   auto body = json_of([&](JsonWriter& json) {
@@ -181,8 +188,8 @@ Reply verdict(Context& context, const Request& request, const Attempt& asked,
       json.field("message", error_text(request, used));
       json.field("code", used.code.text).end_object().end_array();
     }
-    write_door_ticket(json, asked.ticket, ticket, *keys->state, shows, times);
-    if (details) write_details(json, asked, ticket, *details, *keys->state);
+    write_door_ticket(json, asked.ticket, ticket, *keys->state, shows, times, *tests);
+    if (details) write_details(json, asked, ticket, *details, *keys->state, *tests);
     json.end_object();
   });
   co_return json_response(admits ? 201 : 409, std::move(body));
@@ -263,7 +270,8 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
   Ticket::CheckIn command{asked.staff, *asked.code_id, asked.scan};
   if (auto times = asked.times(); !times.empty()) command.times = std::move(times);
   if (command.times && asked.is_late) command.is_late = true;
-  const auto ticket = co_await attempt(amend_ticket(context, asked.ticket, std::move(command)));
+  const auto ticket =
+      co_await attempt(admit_ticket(context.call_by({}), asked.ticket, std::move(command)));
   if (!ticket && is(ticket.error(), Rejection::wrong_door))
     co_return co_await at_wrong_door(context, asked.ticket, asked.staff.seller, is_other_slot);
   if (!ticket && is(ticket.error(), Rejection::outside_entry_time))
@@ -301,11 +309,12 @@ Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketR
     const std::optional<ShowId> id = row.state.listing.show;
     if (!times.try_emplace(id).second || !id) continue;
     const auto show = co_await show_if_any(context, *id);
-    if (show) times[id] = entry_times(*show, context.market.now());
+    if (show) times[id] = door_times(*show, context.market.now(), DoorKind::one_show);
   }
+  const auto tests = co_await test_sales_of(context.call_by({}), rows);
   const auto write_row = [&](JsonWriter& json, const TicketRow& row) {
     write_door_ticket(json.begin_object(), row.id, row.state, *keys.state, shows,
-                      times.at(row.state.listing.show));
+                      times.at(row.state.listing.show), tests);
     json.end_object();
   };
   co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
@@ -325,7 +334,8 @@ Reply list_names(Context& context, const Request& request, const StaffLink& link
   co_await refuse_other_door(context, link, show);
   const std::string path = "/api/door/lists/" + show.hex() + "/names";
   const auto paging = co_await Paged{}.at(path, context, request, link.staff.seller.text);
-  const auto page = co_await page_from(context.market.ledger.paid_orders_of(show, paging.wanted));
+  auto page = co_await page_from(context.market.ledger.paid_orders_of(show, paging.wanted));
+  page.rows = co_await as_seen_at_door(context.call_by({}), std::move(page.rows));
   const auto write = [](JsonWriter& json, const OrderRow& row) {
     json.begin_object().field("orderId", row.id.hex());
     json.field("orderNumber", OrderNumber::of(row.id).text());

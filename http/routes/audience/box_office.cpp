@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "actors/market/admission/own_answers.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -125,8 +126,8 @@ Reply get_report(Context& context, const Request&, const ReportPeriod& period) {
 // GET /api/box-office/{owed,reservations}?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_orders(MoneyList list, Context& context, const Request& request, const UserId& seller,
                   const Paging& paging) {
-  const auto page =
-      co_await page_from(context.market.ledger.orders_in(list, seller, paging.wanted));
+  auto page = co_await page_from(context.market.ledger.orders_in(list, seller, paging.wanted));
+  page.rows = co_await with_own_answers(context.call_by({}), std::move(page.rows));
   const Occasions shows = co_await occasions_for(context, page.rows);
   const auto write = [&](JsonWriter& json, const OrderRow& row) {
     write_sale(json, row.id, row.state, as_seller, context.options.currency(), shows);

@@ -141,6 +141,7 @@ Reply post_balance(Context& context, const Request& request, const JsonValue& bo
         write_money(json.begin_object(), "balance", free_value_of(card.state),
                     context.options.currency());
         json.field("currency", context.options.currency().code).field("sellerId", seller.text);
+        if (card.state.captured_payment()->is_test()) json.field("test", true);
         if (is_staff) json.field("orderId", card.id.hex());
         json.end_object();
       }));

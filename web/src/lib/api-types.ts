@@ -4157,7 +4157,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Revoke a token and close its streams. */
+        /** Revoke a token, close its streams and stop its webhooks. */
         delete: operations["revokeServiceToken"];
         options?: never;
         head?: never;
@@ -5998,6 +5998,8 @@ export interface components {
             payment?: "cash" | "terminal";
         };
         GiftCardBalance: {
+            /** @description Present if it was sold while the shop took test money. It cannot be spent in a live shop. */
+            test?: boolean;
             balance: number;
             currency: string;
             sellerId: string;
@@ -6106,6 +6108,8 @@ export interface components {
         GiftTicket: {
             id: components["schemas"]["Id"];
             title: string;
+            /** @description Present if it was sold while the shop took test money. */
+            test?: boolean;
             show?: components["schemas"]["ShowFacts"];
             showId?: components["schemas"]["Id"];
             section?: string;
@@ -6136,6 +6140,8 @@ export interface components {
                 email: string;
             };
             resale: boolean;
+            /** @description Present if it was sold while the shop took test money. */
+            test?: boolean;
             /** @description Present for a resale that only the operator may refund. */
             operatorRefunds?: boolean;
             showId?: components["schemas"]["Id"];
@@ -6214,7 +6220,7 @@ export interface components {
         DoorName: {
             orderId: components["schemas"]["Id"];
             orderNumber: components["schemas"]["OrderNumber"];
-            /** @description Empty if the buyer gave none or it was erased. */
+            /** @description Empty if the buyer gave none, it was erased, or the buyer has nothing left of the order. */
             name: string;
             /** @description Without consents. */
             answers?: components["schemas"]["Answer"][];
@@ -7326,6 +7332,8 @@ export interface components {
             admittedAt?: string;
             /** @description It came by a transfer. */
             received?: boolean;
+            /** @description Present if it was sold while the shop took test money. It does not admit in a live shop. */
+            test?: boolean;
             /** @description Present while a buyer has reserved the resale, so the code does not admit. */
             beingResold?: boolean;
             /** @description Present while a refund is under way, so the code does not admit and the ticket cannot change hands. */
@@ -7360,6 +7368,8 @@ export interface components {
             reference?: string;
             /** @description Present if the buyer has given the ticket away. */
             transferred?: boolean;
+            /** @description Present if it was sold while the shop took test money. In a live shop it is then `void`. */
+            test?: boolean;
             title: string;
             /** @enum {string} */
             status: "valid" | "admitted" | "on_resale" | "void";
@@ -7699,6 +7709,8 @@ export interface components {
                 orderId: components["schemas"]["Id"];
                 /** @description The gateway's name for the charge, or `basket` or `box_office`. */
                 stripeId: string;
+                /** @description Present if no real money moved. */
+                test?: boolean;
             };
         };
         /** @description A refund changed what the buyer is owed or has been sent. */
@@ -12048,7 +12060,7 @@ export interface operations {
                     ticketId?: components["schemas"]["Id"];
                     /** @description With `ticketId`: refuse unless this is still its code. */
                     codeId?: components["schemas"]["Id"];
-                    /** @description Refuse tickets of other shows. */
+                    /** @description Refuse tickets of other shows. Without it, only a show that is on admits. */
                     showId?: components["schemas"]["Id"];
                     /** @description Random. A repeat of the admitting scan gets 201 again. */
                     scanId?: components["schemas"]["Id"];
@@ -12101,7 +12113,7 @@ export interface operations {
                     "application/json": (components["schemas"]["Errors"] & components["schemas"]["DoorTicket"]) | components["schemas"]["Errors"];
                 };
             };
-            /** @description `code_replaced`, `ticket_void` or `code_key_revoked`. */
+            /** @description `code_replaced`, `code_key_revoked`, or `ticket_void`, which a live shop also answers for a test ticket. */
             410: {
                 headers: {
                     [name: string]: unknown;

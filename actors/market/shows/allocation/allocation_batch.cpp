@@ -401,7 +401,7 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   if (placed->basket_terms()) return true;
   const AtCounter* sale = hold && hold->counter && !hold->pay_later() ? &*hold->counter : nullptr;
   if (sale || (hold && placed->is_free() && !placed->awaits_proof()))
-    complete_at_once(placement, sale);
+    complete_at_once(placement, *hold, sale);
   return true;
 }
 
@@ -424,11 +424,13 @@ bool AllocationBatch::stage_records(const Placement& placement, const Allocator:
   return is_accepted;
 }
 
-void AllocationBatch::complete_at_once(const Placement& placement, const AtCounter* counter) {
+void AllocationBatch::complete_at_once(const Placement& placement, const Allocator::Hold& hold,
+                                       const AtCounter* counter) {
   const Inventory& inventory = stock_->inventory;
   const OrderId& id = placement.order;
   Order::StartPayment payment{PaymentId{id.bytes()}, placement.buyer, {}};
   if (all_nodes_read_release_0_4()) payment.books = Books{};
+  if (hold.test_mode) payment.terms.mode = *hold.test_mode;
   if (counter) {
     payment.terms.mode = counter->mode;
     payment.books = Books{.payee = inventory.show().seller, .counter = counter->sale};
