@@ -5,6 +5,7 @@
 #include <atomic>
 
 #include "tests/support/fake_market.hpp"
+#include "tests/support/intent_gateway.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace clock_set_back_test {
@@ -22,19 +23,13 @@ struct Books {
   std::atomic<bool> answers{false};
   std::atomic<int> charges{0};
 };
-class BooksGateway final : public PaymentGateway {
+class BooksGateway final : public IntentGateway {
  public:
   explicit BooksGateway(Books& books) : books_(books) {}
-  ChargeOutcome charge(const Order::ChargeCard&) override {
+  GatewayReply confirm(const Order::GatewayCall& call) override {
     ++books_.charges;
-    return Unknown{"the answer is lost"};
+    return books_.answers ? has_succeeded(call) : Unknown{"the answer is lost"};
   }
-  LookUpOutcome look_up(const Order::ChargeCard&) override {
-    if (books_.answers) return Order::Captured{"ch_found"};
-    return Unknown{"cannot look"};
-  }
-  RefundOutcome refund(const Order::GiveBack&) override { return RefundDone{}; }
-  AmountLimits limits() const override { return {}; }
 
  private:
   Books& books_;
@@ -46,7 +41,6 @@ TEST_CASE("a payment whose outcome is unknown is asked again after its pause, no
   Books books;
   MarketOptions options;
   options.settle_retry_ms_min = 400;
-  options.look_up_after_ms = 0;
   const auto clock = std::make_shared<ShiftedClock>();
   TestNode node{options, std::make_shared<MemoryDisk>(), clock, 0,
                 std::make_unique<BooksGateway>(books)};
@@ -55,7 +49,9 @@ TEST_CASE("a payment whose outcome is unknown is asked again after its pause, no
   const auto order = node.market().ids.new_order_id(ticket.slot());
   REQUIRE(node.ask(ticket, Ticket::Reserve{order, bob, 2 * hour_ms}));
   REQUIRE(node.ask(
-      order, Order::StartPayment{node.market().ids.new_payment_id(order.slot()), bob, "tok"}));
+      order,
+      Order::StartPayment{
+          node.market().ids.new_payment_id(order.slot()), bob, "tok", {PaymentMode::test, true}}));
   REQUIRE(node.eventually([&] { return books.charges > 0; }));
   clock->advance_ms(-hour_ms);
   books.answers = true;
@@ -87,7 +83,6 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
     clock->advance_ms(ahead_ms);
     Books books;
     MarketOptions options;
-    options.look_up_after_ms = 0;
     const auto offer = [&](TestNode& node) {
       const auto ticket = node.market().ids.new_ticket_id();
       REQUIRE(node.ask(ticket, Ticket::Create{{seller, "T", Money{2000}}}));
@@ -103,8 +98,10 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
       TestNode node{options, disk, clock, 0, std::make_unique<BooksGateway>(books)};
       paid = reserve(node, offer(node), 2 * hour_ms);
       held = reserve(node, offer(node), 2 * hour_ms);
-      REQUIRE(node.ask(
-          paid, Order::StartPayment{node.market().ids.new_payment_id(paid.slot()), bob, "tok"}));
+      REQUIRE(node.ask(paid, Order::StartPayment{node.market().ids.new_payment_id(paid.slot()),
+                                                 bob,
+                                                 "tok",
+                                                 {PaymentMode::test, true}}));
       REQUIRE(node.stop());
     }
     clock->advance_ms(-back_ms);

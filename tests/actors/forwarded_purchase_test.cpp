@@ -16,6 +16,7 @@
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "persistence/memory_store.hpp"
+#include "tests/support/intent_gateway.hpp"
 #include "tests/support/led_by_hand.hpp"
 #include "tests/support/market_services.hpp"
 #include "tests/support/memory_links.hpp"
@@ -34,15 +35,12 @@ constexpr DurationMs quarter_hour_ms = 15 * 60'000;
 constexpr ShardNumber shards = 8;
 
 // Says nothing until it is there.
-struct AbsentGateway final : PaymentGateway {
-  ChargeOutcome charge(const Order::ChargeCard& charge) override {
+struct AbsentGateway final : IntentGateway {
+  GatewayReply confirm(const Order::GatewayCall& call) override {
     if (!is_there) return Unknown{"nobody there"};
-    charged.insert(charge.payment);
-    return Order::Captured{"ch_" + charge.payment.hex()};
+    charged.insert(call.payment.id);
+    return has_succeeded(call);
   }
-  LookUpOutcome look_up(const Order::ChargeCard&) override { return Unknown{"nobody there"}; }
-  RefundOutcome refund(const Order::GiveBack&) override { return RefundDone{}; }
-  AmountLimits limits() const override { return {}; }
   bool is_there = true;
   std::set<PaymentId> charged;
 };

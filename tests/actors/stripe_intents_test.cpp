@@ -137,7 +137,6 @@ TEST_CASE("a stored 500 on creating an intent leads to a second key, and then to
 TEST_CASE("calls share a connection, and nothing of one request carries over to the next") {
   const StandIn server{{ok(intent("processing"))}};
   auto options = options_for(server.address());
-  options.uses_intents = true;
   const auto gateway = make_stripe_gateway(options);
   for (const auto endpoint : {Endpoint::confirm_intent, Endpoint::retrieve_intent})
     CHECK(std::holds_alternative<GatewayReport>(gateway->perform(call_to(endpoint))));
@@ -319,13 +318,7 @@ TEST_CASE("a seller's account is created under one key, and only a web link is p
   CHECK_FALSE(gateway->admin()->onboarding_link("acct_1", "https://shop.example").has_value());
 }
 
-TEST_CASE("the charges gateway uses an intent for a payment method") {
-  const auto gateway = make_stripe_gateway(options_for("http://127.0.0.1"));
-  CHECK(gateway->uses_intent("pm_1"));
-  CHECK_FALSE(gateway->uses_intent("tok_visa"));
-}
-
-TEST_CASE("Stripe-Should-Retry keeps a refusal undecided, or stops immediate retries") {
+TEST_CASE("Stripe-Should-Retry keeps a refusal undecided") {
   const auto advised = [](int status, const char* advice) -> StandIn::Answer {
     return [=](httplib::Response& response) {
       fails(status, "invalid_request_error", "")(response);
@@ -337,12 +330,37 @@ TEST_CASE("Stripe-Should-Retry keeps a refusal undecided, or stops immediate ret
     CHECK(perform(endpoint, advised(400, "false")).is<GatewayReport>());
     CHECK(perform(endpoint, advised(500, "false")).is<Unknown>());
   }
-  const StandIn server{{advised(400, "true"), advised(500, "false")}};
-  auto options = options_for(server.address());
-  options.attempts_max = 5;
-  const Order::ChargeCard charge{payment_id, Money{2'000}, "tok_visa", 0, false, order_id, "T"};
-  CHECK(std::holds_alternative<Unknown>(make_stripe_gateway(options)->charge(charge)));
-  CHECK(server.asked().size() == 2);
+}
+
+TEST_CASE("an error about the card or the amount ends the payment with its code") {
+  struct Case {
+    int status;
+    const char *type, *code, *decline;
+  };
+  for (const Case& each :
+       {Case{402, "card_error", "expired_card", "expired_card"},
+        {402, "card_error", "lost_card", "card_declined"},
+        {402, "card_error", "authentication_required", "authentication_required"},
+        {400, "card_error", "incorrect_number", "incorrect_number"},
+        {400, "invalid_request_error", "amount_too_small", "amount_too_small"},
+        {400, "invalid_request_error", "amount_too_large", "amount_too_large"},
+        {400, "invalid_request_error", "postal_code_invalid", "card_unusable"},
+        {400, "invalid_request_error", "token_already_used", "card_unusable"}})
+    for (const auto endpoint : {Endpoint::create_intent, Endpoint::confirm_intent}) {
+      CAPTURE(each.code);
+      const auto outcome = perform(endpoint, fails(each.status, each.type, each.code));
+      CHECK(outcome.report<RefusalReport>().code == each.decline);
+    }
+}
+
+TEST_CASE("a message of Stripe's that is unfit to show is replaced") {
+  const auto shown = [](const Json& message) {
+    const Json body{{"error", {{"type", "card_error"}, {"message", message}}}};
+    return perform(Endpoint::confirm_intent, says(402, body.dump())).report<RefusalReport>().reason;
+  };
+  CHECK(shown("Your card has expired.") == "Your card has expired.");
+  for (const Json& unfit : {Json(7), Json("  "), Json::parse(R"("Pay \u202eyadot")")})
+    CHECK(shown(unfit) == "Your card was declined.");
 }
 
 }  // namespace stripe_intents_test

@@ -80,7 +80,6 @@ inline StripeOptions options_for(const std::string& address) {
   StripeOptions options;
   options.base_url = address;
   options.secret_key = "sk_test_secret";
-  options.backoff_ms = 1;
   return options;
 }
 

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "actors/market/domain/sales/order_change.hpp"
 #include "tests/domain/examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
@@ -43,5 +44,9 @@ inline const auto order_cancelled =
     order_created.and_then({cancelled(Order::Reason::by_buyer, 4'000)});
 inline const auto order_expired =
     order_created.and_then({cancelled(Order::Reason::expired, deadline)});
+
+inline Order::Effect call_for(const auto& order, std::uint64_t n, GatewayEndpoint endpoint) {
+  return gateway_call(endpoint, order.state(), *order.state().find_payment(payment(n)));
+}
 
 }  // namespace usher::test

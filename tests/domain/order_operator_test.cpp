@@ -25,10 +25,6 @@ Order::Event word(std::uint64_t n, Verdict verdict, TimeMs at) {
 Order::Event refund_refused(std::uint64_t n, TimeMs at) {
   return Order::RefundRefused{bob, payment(n), "disputed", at};
 }
-Order::Effect looks(std::uint64_t n, TimeMs since) {
-  return Order::LookUp{
-      {payment(n), price, "tok_" + std::to_string(n), since, /*again=*/true, {}, "Front row"}};
-}
 
 const auto written_off = order_awaiting.and_then({word(1, Verdict::not_charged, 5'000)});
 const auto refund_by_hand = order_to_refund.and_then({refund_refused(1, 7'000)});
@@ -48,11 +44,10 @@ TEST_CASE("the operator says that the money was taken: the order is complete, on
 TEST_CASE("the operator says that nothing was charged: the order can be paid again, or has ended") {
   order_awaiting.when(says(1, Verdict::not_charged), deadline - 1)
       .then({word(1, Verdict::not_charged, deadline - 1)})
-      .then_effects({looks(1, 2'000)})
       .then_reminders({{ReminderName::expire, deadline}, {ReminderName::look_up, 2'000}});
   order_awaiting.when(says(1, Verdict::not_charged), deadline)
       .then({word(1, Verdict::not_charged, deadline), cancelled(Order::Reason::expired, deadline)})
-      .then_effects({looks(1, 2'000), Order::TellTicket{ticket_id, /*sold=*/false, deadline}})
+      .then_effects({Order::TellTicket{ticket_id, /*sold=*/false, deadline}})
       .then_reminders({{ReminderName::tell_ticket, deadline}, {ReminderName::look_up, 2'000}});
   written_off.when(Order::StartPayment{payment(2), bob, "tok_2"}, 6'000).then({started(2, 6'000)});
   written_off.when(Order::StartPayment{payment(1), bob, "tok_1"}, 6'000)
@@ -69,7 +64,7 @@ TEST_CASE("a payment that nobody answers for lets go of its order, which ends wi
   for (const auto& [at_once, at] : {std::pair{true, TimeMs{5'000}}, {false, deadline}})
     order_awaiting.when(let_go(1, at_once), at)
         .then({ends(at)})
-        .then_effects({Order::TellTicket{ticket_id, /*sold=*/false, at}, looks(1, 2'000)})
+        .then_effects({Order::TellTicket{ticket_id, /*sold=*/false, at}})
         .then_reminders({{ReminderName::tell_ticket, at}, {ReminderName::look_up, 2'000}});
   // It was settled meanwhile, or is none of this order's.
   for (const auto& order :
@@ -81,8 +76,7 @@ TEST_CASE("a payment that nobody answers for lets go of its order, which ends wi
   ended.when(Order::StartPayment{payment(2), bob, "tok_2"}, 6'000)
       .then_rejected(Rejection::order_cancelled);
   ended.when(Order::SettlePayment{payment(1), Order::Captured{"ch_1"}}, 9'000)
-      .then({refund_due(1, 9'000)})
-      .then_effects({Order::GiveBack{payment(1), price, "ch_1"}});
+      .then({refund_due(1, 9'000)});
 }
 
 TEST_CASE("money that shows up for what was written off goes back, whatever the order is by then") {
@@ -90,18 +84,16 @@ TEST_CASE("money that shows up for what was written off goes back, whatever the 
   const auto sold = written_off.and_then({started(2, 6'000), paid(2, 7'000)});
   for (const auto& order : {written_off, ended, sold}) {
     order.when(Order::SettlePayment{payment(1), Order::Captured{"ch_1"}}, 9'000)
-        .then({refund_due(1, 9'000)})
-        .then_effects({Order::GiveBack{payment(1), price, "ch_1"}});
+        .then({refund_due(1, 9'000)});
     order.when(says(1, Verdict::captured), 9'000)
-        .then({word(1, Verdict::captured, 9'000), refund_due(1, 9'000)})
-        .then_effects({Order::GiveBack{payment(1), price, "ch_1"}});
+        .then({word(1, Verdict::captured, 9'000), refund_due(1, 9'000)});
   }
 }
 
 TEST_CASE("what was written off is looked at until it is certain, and no longer") {
   written_off.when(Order::Remind{ReminderName::look_up}, 9'000)
       .then({})
-      .then_effects({looks(1, 2'000)});
+      .then_effects({call_for(written_off, 1, GatewayEndpoint::charges)});
   const auto sold = written_off.and_then({started(2, 6'000), paid(2, 7'000)});
   const Order::SettlePayment certain{payment(1), Order::Refused{"never charged", "code"}};
   const Order::Event for_good = Order::PaymentDeclined{bob, payment(1), "never charged", "code"};

@@ -8,12 +8,17 @@ namespace order_payment_test {
 using namespace usher;
 using namespace usher::test;
 
-TEST_CASE("the buyer starts a payment: the card is charged, and a reminder will charge it again") {
-  order_created.when(Order::StartPayment{payment(1), bob, "tok_1"}, 2'000)
-      .then({started(1, 2'000)})
-      .then_effects(
-          {Order::ChargeCard{payment(1), price, "tok_1", 2'000, /*again=*/false, {}, "Front row"}})
-      .then_reminders({{ReminderName::settle, 2'000}});
+TEST_CASE("a payment starts with an intent, also if a node of release 0.5.0 asks for a charge") {
+  for (const bool asks_for_intent : {false, true}) {
+    const Order::StartPayment start{payment(1), bob, "tok_1", {PaymentMode::live, asks_for_intent}};
+    const Order::Event begun =
+        Order::PaymentStarted{bob, payment(1), "tok_1", 2'000, {PaymentMode::live, true}};
+    order_created.when(start, 2'000)
+        .then({begun})
+        .then_effects(
+            {call_for(order_created.and_then({begun}), 1, GatewayEndpoint::create_intent)})
+        .then_reminders({{ReminderName::settle, 2'000}});
+  }
 }
 
 TEST_CASE("nothing can be done with an order that does not exist") {
@@ -87,23 +92,36 @@ TEST_CASE("an order allows payments_max attempts and no more") {
       .then_rejected(Rejection::payment_declined);
 }
 
-TEST_CASE("the settle reminder charges the card, again and again until the outcome is definite") {
-  const Order::ChargeCard charge{payment(1),     price, "tok_1",    2'000,
-                                 /*again=*/true, {},    "Front row"};
+TEST_CASE("the settle reminder looks for a stored charge until the outcome is definite") {
   for (const TimeMs now : {TimeMs{2'000}, deadline - 1, deadline, deadline + 100'000})
-    order_awaiting.when(Order::Remind{ReminderName::settle}, now).then({}).then_effects({charge});
+    order_awaiting.when(Order::Remind{ReminderName::settle}, now)
+        .then({})
+        .then_effects({call_for(order_awaiting, 1, GatewayEndpoint::charges)});
+  const auto second = order_declined.and_then({started(2, 3'000)});
+  second.when(Order::Remind{ReminderName::settle}, 3'000)
+      .then_effects({call_for(second, 2, GatewayEndpoint::charges)});
 }
 
-TEST_CASE("the settle reminder charges the payment in flight, not one declined before it") {
-  order_declined.and_then({started(2, 3'000)})
-      .when(Order::Remind{ReminderName::settle}, 3'000)
-      .then_effects(
-          {Order::ChargeCard{payment(2), price, "tok_2", 3'000, /*again=*/true, {}, "Front row"}});
+TEST_CASE("a search decides a stored charge; its absence does so only after the search's lag") {
+  const auto found = [](GatewayReport report) {
+    return Order::Observe{payment(1), GatewayEndpoint::charges, std::move(report)};
+  };
+  const IntentReport captured{{}, IntentReport::Status::succeeded, price, {}, "ch_1"};
+  order_awaiting.when(found(captured), 2'500).then({paid(1, 2'500)});
+  order_awaiting.when(found(RefusalReport{"card declined", "card_declined"}), 2'500)
+      .then({declined(1)});
+  const TimeMs late = 2'000 + charge_search_lag_ms;
+  order_awaiting.when(found(IntentReport{}), late - 1).then_nothing();
+  order_awaiting.when(found(IntentReport{}), late)
+      .then({Order::PaymentDeclined{bob, payment(1), std::string{Order::written_off_reason},
+                                    "payment_not_charged"},
+             cancelled(Order::Reason::expired, late),
+             Order::RecheckScheduled{bob, payment(1), late + charge_search_lag_ms}});
 }
 
 TEST_CASE("a late settle reminder charges nothing") {
   for (const auto& order :
-       {order_created, order_declined, order_paid, order_cancelled, order_to_refund})
+       {order_created, order_declined, order_paid, order_cancelled, order_refunded})
     order.when(Order::Remind{ReminderName::settle}, 5'000).then_nothing();
 }
 
@@ -173,37 +191,32 @@ TEST_CASE("an outcome of a payment that was never started is refused") {
 TEST_CASE("O3: money that comes for a declined payment has to go back, whatever became since") {
   const Order::SettlePayment late{payment(1), Order::Captured{"ch_1"}};
   const std::vector<Order::Event> due{refund_due(1, 9'000)};
-  const std::vector<Order::Effect> give_back{Order::GiveBack{payment(1), price, "ch_1"}};
   order_declined.when(late, 9'000)
       .then(due)
-      .then_effects(give_back)
       .then_reminders({{ReminderName::expire, deadline}, {ReminderName::refund, 9'000}});
   order_declined.and_then({started(2, 3'000)})
       .when(late, 9'000)
       .then(due)
-      .then_effects(give_back)
       .then_reminders({{ReminderName::settle, 3'000}, {ReminderName::refund, 9'000}});
   order_declined.and_then({started(2, 3'000), paid(2, 4'000)})
       .when(late, 9'000)
       .then(due)
-      .then_effects(give_back)
       .then_reminders({{ReminderName::tell_ticket, 4'000}, {ReminderName::refund, 9'000}});
   order_declined.and_then({cancelled(Order::Reason::by_buyer, 5'000)})
       .when(late, 9'000)
       .then(due)
-      .then_effects(give_back)
       .then_reminders({{ReminderName::tell_ticket, 5'000}, {ReminderName::refund, 9'000}});
 }
 
-TEST_CASE("the refund reminder gives every amount back that is due, and nothing else") {
+TEST_CASE("the refund reminder reads the refunds of every stored charge that has to go back") {
   const auto two_due = order_created.and_then({started(1, 2'000), declined(1), started(2, 2'100),
                                                declined(2), started(3, 2'200), declined(3),
                                                refund_due(3, 8'000), refund_due(1, 7'000)});
   two_due.then_reminders({{ReminderName::expire, deadline}, {ReminderName::refund, 7'000}});
   two_due.when(Order::Remind{ReminderName::refund}, 9'000)
       .then({})
-      .then_effects(
-          {Order::GiveBack{payment(1), price, "ch_1"}, Order::GiveBack{payment(3), price, "ch_3"}});
+      .then_effects({call_for(two_due, 1, GatewayEndpoint::list_refunds),
+                     call_for(two_due, 3, GatewayEndpoint::list_refunds)});
   two_due.when(Order::SettleRefund{payment(1), std::nullopt}, 9'500)
       .then({refunded(1)})
       .then_reminders({{ReminderName::expire, deadline}, {ReminderName::refund, 8'000}});
@@ -216,7 +229,8 @@ TEST_CASE("a refund is settled once, and only when it is due") {
   for (const auto& order : {order_created, order_awaiting, order_declined, order_paid,
                             order_refunded, order_cancelled}) {
     order.when(Order::SettleRefund{payment(1), std::nullopt}, 9'000).then_nothing();
-    order.when(Order::Remind{ReminderName::refund}, 9'000).then_nothing();
+    if (order.state().status != Order::Status::awaiting_payment)
+      order.when(Order::Remind{ReminderName::refund}, 9'000).then_nothing();
   }
 }
 

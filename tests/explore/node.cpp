@@ -65,7 +65,7 @@ void name_lanes(Story& story) {
       {"Reminders", "reminders"},
       {"Pool", "pool"},
       {"FairLine", "line"},
-      {"Gateway", "gateway"},
+      {"CallScheduler", "gateway"},
       {"event_based_actor", "worker"}};
   for (Moment& moment : story)
     for (const auto& [type, name] : names)

@@ -540,10 +540,10 @@ void Clients::deliver(Market& market, LedgerGateway& gateway) {
   outbox.erase(message);
   const auto order = *oracle_.order_of(sent.payment);
   delivering_.insert(sent.payment);
-  auto done = ask<Seen<Order>>("gateway tells " + brief(order) + ": " +
-                                   describe(Order::SettlePayment{sent.payment, sent.outcome}),
+  const Order::Observe told{sent.payment, GatewayEndpoint::retrieve_intent, sent.intent};
+  auto done = ask<Seen<Order>>("gateway tells " + brief(order) + ": " + describe(told),
                                judge<Order>(order, {}, {}));
-  market.orders.ask(order, Order::SettlePayment{sent.payment, sent.outcome}, options(market))
+  market.orders.ask(order, told, options(market))
       .start([this, sent, &gateway, done = std::move(done)](Answered<Seen<Order>> answer) {
         delivering_.erase(sent.payment);
         // Not taken: said again, before anything newer about this payment.

@@ -56,8 +56,7 @@ class ClusterSimulation {
         weather_(draw_weather(dice_)),
         cluster_weather_(draw_cluster_weather(dice_)),
         options_(before ? before->options_ : draw_options(dice_)),
-        gateway_(oracle_, trace_, dice_, weather_.gateway,
-                 [this] { return members_.front()->world.steady_ms(); }),
+        gateway_(oracle_, trace_, dice_, weather_.gateway),
         clients_(oracle_, trace_, dice_, lagging(draw_clients(dice_), plan.minutes > 0)),
         ending_(oracle_, ShardMap{options_.shard_count}),
         live_per_buyer_max_(plan.seed % 3 == 0 ? 2 : 0),
@@ -65,8 +64,6 @@ class ClusterSimulation {
         standings_(network_, plan.nodes),
         mutant_(plan.mutation),
         readers_(findings_, plan.seed, options_.shard_count, static_cast<Mutation>(plan.mutation)) {
-    gateway_.forget_after(options_.gateway_key_life_ms + 1);
-    gateway_.know_after(options_.look_up_lag_ms / 2);
     oracle_.has_others();
     oracle_.let_the_node_draw_ids();  // of what is asked for under a key
     oracle_.let_travel(2'000);        // a frame waits for those that were sent before it

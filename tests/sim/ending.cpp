@@ -44,6 +44,7 @@ std::string Ending::unsettled() const {
         return brief(payment.id) + " is not refunded by hand";
       if (payment.status == Order::PaymentStatus::written_off)
         return brief(payment.id) + " is written off, and looked at for ever";
+      if (payment.has_open_intent()) return brief(payment.id) + " can still be paid";
     }
   }
   return {};

@@ -9,97 +9,111 @@
 
 namespace usher::sim {
 
-// Of every other payment it does answer, and says nothing by it.
-static Unknown unclear(const PaymentId& payment, std::string why) {
-  return {.why = std::move(why), .is_answer = payment.bytes().back() % 2 == 0};
+namespace {
+
+IntentReport intent_in(IntentReport::Status status, const PaymentId& payment, Money amount) {
+  IntentReport intent{"pi_" + payment.hex(), status, amount};
+  if (status == IntentReport::Status::succeeded) intent.charge = "ch_" + payment.hex();
+  if (status == IntentReport::Status::declined) {
+    intent.reason = "refused";
+    intent.code = "card_declined";
+  }
+  return intent;
 }
 
-ChargeOutcome LedgerGateway::charge(const Order::ChargeCard& charge) {
-  const auto* order = oracle_.order_of(charge.payment);
-  if (!order) {
-    report("a card is charged under " + brief(charge.payment) + ", which no order has started");
+IntentReport present_intent(const PaymentId& payment, const LedgerGateway::Entry& entry) {
+  using enum IntentReport::Status;
+  const auto unpaid = entry.is_refused ? declined : unconfirmed;
+  return intent_in(entry.is_captured    ? succeeded
+                   : entry.is_cancelled ? cancelled
+                                        : unpaid,
+                   payment, entry.amount);
+}
+
+}  // namespace
+
+void LedgerGateway::note(const char* what, const PaymentId& payment) {
+  trace_.note(what, {}, [&] { return "    gateway: " + brief(payment) + " " + what; });
+}
+
+GatewayReply LedgerGateway::perform(const Order::GatewayCall& call) {
+  const PaymentId& payment = call.payment.id;
+  if (!oracle_.order_of(payment)) {
+    report("the gateway is called for " + brief(payment) + ", which no order has started");
     return Unknown{"no such payment"};
   }
-  if (!charge.again && !ledger_.contains(charge.payment) && happens(moods_.turns_away)) {
-    trace_.note("turn_away", {},
-                [&] { return "    gateway: " + brief(charge.payment) + " is turned away"; });
+  if (call.endpoint == GatewayEndpoint::create_intent) return create(call);
+  if (call.endpoint == GatewayEndpoint::list_disputes) return DisputesReport{};
+  const auto found = ledger_.find(payment);
+  if (found == ledger_.end()) {
+    report(brief(payment) + " is used without an intent");
+    return Unknown{"no such intent"};
+  }
+  Entry& entry = found->second;
+  if (call.endpoint == GatewayEndpoint::confirm_intent) return confirm(call, entry);
+  if (call.endpoint == GatewayEndpoint::create_refund) return refund(call, entry);
+  if (happens(moods_.cannot_look)) {
+    note("is asked about in vain", payment);
+    return Unknown{"no answer"};
+  }
+  if (call.endpoint == GatewayEndpoint::list_refunds) return RefundsReport{entry.listed};
+  if (call.endpoint == GatewayEndpoint::cancel_intent && !entry.is_captured) {
+    note("is cancelled", payment);
+    entry.is_cancelled = true;
+  }
+  return present_intent(payment, entry);
+}
+
+GatewayReply LedgerGateway::create(const Order::GatewayCall& call) {
+  const PaymentId& payment = call.payment.id;
+  if (!ledger_.contains(payment) && happens(moods_.turns_away)) {
+    note("is turned away", payment);
     return Misconfigured{"a wrong key"};
   }
-  const auto [place, is_first] = ledger_.try_emplace(charge.payment);
-  auto& entry = place->second;
-  if (is_first) entry.asked_at = steady_ms_();
-  if (!is_first && steady_ms_() - entry.asked_at >= moods_.forgets_after_ms) {
-    report(brief(charge.payment) + " is charged again under a key that is forgotten");
-    return Unknown{"charged twice"};
+  const Entry& entry = ledger_.try_emplace(payment, Entry{call.amount}).first->second;
+  if (entry.amount != call.amount) report(brief(payment) + " is asked for with another amount");
+  note("has an intent", payment);
+  if (happens(moods_.hangs_but_took)) return Unknown{"the answer was lost"};
+  return intent_in(IntentReport::Status::unconfirmed, payment, entry.amount);
+}
+
+GatewayReply LedgerGateway::confirm(const Order::GatewayCall& call, Entry& entry) {
+  const PaymentId& payment = call.payment.id;
+  const bool is_open = !entry.is_captured && !entry.is_refused && !entry.is_cancelled;
+  if (happens(moods_.hangs)) {
+    note("hangs", payment);
+    return Unknown{"nothing happened"};
   }
-  auto as_first = charge;
-  as_first.again = entry.request.again;
-  if (!is_first && !(entry.request == as_first))
-    report(brief(charge.payment) + " is asked for again, but for another charge");
-  if (is_first && happens(moods_.hangs)) {
-    ledger_.erase(place);
-    trace_.note("hang", {}, [&] { return "    gateway: " + brief(charge.payment) + " hangs"; });
-    return unclear(charge.payment, "nothing happened");
-  }
-  if (is_first && happens(moods_.throws)) {
-    const bool took = dice_.one_in(2);
-    trace_.note("poison", {took}, [&] {
-      return "    gateway: " + brief(charge.payment) + " is answered with poison" +
-             (took ? ", and captured" : "");
-    });
-    entry.request = charge;
-    if (took)
-      capture(charge.payment, entry);
-    else
-      ledger_.erase(place);
+  if (happens(moods_.throws)) {
+    const bool took = is_open && dice_.one_in(2);
+    note(took ? "is answered with poison, and captured" : "is answered with poison", payment);
+    if (took) capture(payment, entry);
     if (dice_.one_in(2)) throw std::bad_alloc{};
     throw std::runtime_error("type must be boolean, but is null");
   }
-  if (is_first) {
-    entry.request = charge;
-    return decide(charge, entry);
-  }
-  if (happens(moods_.throws)) throw std::runtime_error("no object");
-  if (happens(moods_.hangs)) return unclear(charge.payment, "no answer this time");
-  if (entry.is_captured) return captured(charge.payment);
-  return Order::Refused{"refused", "card_declined"};
+  return is_open ? decide(call, entry) : present_intent(payment, entry);
 }
 
-ChargeOutcome LedgerGateway::decide(const Order::ChargeCard& charge, Entry& entry) {
-  const bool refused = charge.token == "tok_bad" || happens(moods_.refuses);
-  const bool unheard = happens(moods_.hangs_but_took);
-  trace_.note("charge", {refused, unheard}, [&] {
-    return "    gateway: " + brief(charge.payment) + (refused ? " refused" : " captured") +
-           (unheard ? ", but nobody hears it" : "");
-  });
-  if (refused) {
-    if (happens(moods_.captures_after_refusal)) {
-      // Refused is what it says now; the money is taken all the same.
-      entry.is_contradicted = true;
-      capture(charge.payment, entry);
-      outbox_.push_back({charge.payment, captured(charge.payment)});
-      return Order::Refused{"refused at first", "card_declined"};
-    }
-    if (happens(moods_.calls_back))
-      outbox_.push_back({charge.payment, Order::Refused{"late", "card_declined"}});
-    if (unheard) return unclear(charge.payment, "the answer was lost");
-    return Order::Refused{"refused", "card_declined"};
+GatewayReply LedgerGateway::decide(const Order::GatewayCall& call, Entry& entry) {
+  const PaymentId& payment = call.payment.id;
+  const IntentReport refusal = intent_in(IntentReport::Status::declined, payment, entry.amount);
+  entry.is_refused = call.payment.token == "tok_bad" || happens(moods_.refuses);
+  note(entry.is_refused ? "is refused" : "is captured", payment);
+  entry.is_contradicted =
+      happens(entry.is_refused ? moods_.captures_after_refusal : moods_.refuses_after_capture);
+  if (!entry.is_refused || entry.is_contradicted) capture(payment, entry);
+  const bool lies_later = entry.is_contradicted && !entry.is_refused;
+  if (lies_later) outbox_.push_back({payment, refusal});
+  if (happens(moods_.calls_back)) outbox_.push_back({payment, present_intent(payment, entry)});
+  if (happens(moods_.hangs_but_took)) {
+    note("is not heard of", payment);
+    return Unknown{"the answer was lost"};
   }
-  capture(charge.payment, entry);
-  if (happens(moods_.refuses_after_capture)) {
-    entry.is_contradicted = true;
-    outbox_.push_back({charge.payment, Order::Refused{"a false message", "card_declined"}});
-    outbox_.push_back({charge.payment, captured(charge.payment)});
-  } else if (happens(moods_.calls_back)) {
-    outbox_.push_back({charge.payment, captured(charge.payment)});
-  }
-  if (unheard) return unclear(charge.payment, "the answer was lost");
-  return captured(charge.payment);
+  return entry.is_refused ? refusal : present_intent(payment, entry);
 }
 
 void LedgerGateway::capture(const PaymentId& payment, Entry& entry) {
   entry.is_captured = true;
-  entry.captured_at = steady_ms_();
   if (written_off_.contains(payment)) entry.is_contradicted = true;
   if (entry.is_contradicted) return;
   const auto* order = oracle_.order_of(payment);
@@ -109,54 +123,31 @@ void LedgerGateway::capture(const PaymentId& payment, Entry& entry) {
       report(brief(*order) + " is charged twice: " + brief(other) + " and " + brief(payment));
 }
 
-LookUpOutcome LedgerGateway::look_up(const Order::ChargeCard& charge) {
-  const auto* entry = find(charge.payment);
-  const bool unheard = happens(moods_.cannot_look);
-  const bool is_new =
-      entry && steady_ms_() - (entry->is_captured ? entry->captured_at : entry->asked_at) <
-                   moods_.knows_after_ms;
-  trace_.note("look_up", {unheard, is_new, entry != nullptr}, [&] {
-    return "    gateway: " + brief(charge.payment) + " is looked up" +
-           (unheard  ? ", in vain"
-            : is_new ? ", too early"
-            : entry  ? ": known"
-                     : ": not known");
-  });
-  if (unheard) return Unknown{"no answer"};
-  if (!entry || is_new) return NothingKnown{};
-  if (entry->is_captured) return captured(charge.payment);
-  return Order::Refused{"refused", "card_declined"};
-}
-
-RefundOutcome LedgerGateway::refund(const Order::GiveBack& refund) {
-  const auto found = ledger_.find(refund.payment);
-  if (found == ledger_.end() || !found->second.is_captured) {
-    report("a refund of " + brief(refund.payment) + ", which was never captured");
+GatewayReply LedgerGateway::refund(const Order::GatewayCall& call, Entry& entry) {
+  const PaymentId& payment = call.payment.id;
+  if (!entry.is_captured || call.amount != entry.amount ||
+      call.payment.detail != present_intent(payment, entry).charge) {
+    report("a refund of " + brief(payment) + " over something else than was charged");
     return Unknown{"no such charge"};
   }
-  auto& entry = found->second;
-  if (refund.amount != entry.request.amount || refund.charge != captured(refund.payment).charge)
-    report("a refund of " + brief(refund.payment) + " over something else than was charged");
   if (happens(moods_.throws)) throw std::runtime_error("type must be string");
-  if (entry.refunds == 0 && (entry.refund_is_refused || happens(moods_.refund_refuses))) {
-    trace_.note("refuse", {},
-                [&] { return "    gateway: " + brief(refund.payment) + " is not given back"; });
+  if (!entry.listed.empty() && entry.listed.front().id == call.refund)
+    return RefundsReport{entry.listed};
+  if (entry.refunds > 0) return RefusalReport{"charge_already_refunded"};
+  if (entry.refund_is_refused || happens(moods_.refund_refuses)) {
+    note("is not given back", payment);
     entry.refund_is_refused = true;
-    return RefundRefused{"the charge is disputed"};
+    return RefusalReport{"charge_disputed"};
   }
-  if (entry.refunds == 0 && happens(moods_.refund_is_lost)) {
-    trace_.note("lost", {},
-                [&] { return "    gateway: the refund of " + brief(refund.payment) + " is lost"; });
+  if (happens(moods_.refund_is_lost)) {
+    note("has its refund lost", payment);
     return Unknown{"nothing happened"};
   }
-  const bool unheard = happens(moods_.refund_hangs);
-  trace_.note("refund", {unheard}, [&] {
-    return "    gateway: " + brief(refund.payment) + " refunded" +
-           (unheard ? ", but nobody hears it" : "");
-  });
-  entry.refunds = 1;  // idempotent by the payment
-  if (unheard) return Unknown{"the answer was lost"};
-  return RefundDone{};
+  note("is refunded", payment);
+  entry.refunds = 1;
+  entry.listed = {{"re_" + call.refund.hex(), call.refund, Refund::Status::succeeded, call.amount}};
+  if (happens(moods_.refund_hangs)) return Unknown{"the answer was lost"};
+  return RefundsReport{entry.listed};
 }
 
 void LedgerGateway::take_over(const LedgerGateway& other) {
@@ -176,7 +167,7 @@ void LedgerGateway::check_books() const {
           known->status != Order::PaymentStatus::captured)
         report("the money of " + brief(payment) + " was kept, but " + brief(id) +
                " is not complete by it");
-      if (entry.request.amount != order->ticket.price)
+      if (entry.amount != order->ticket.price)
         report(brief(id) + " was charged another amount than its price");
     } else if (known->status == Order::PaymentStatus::captured) {
       report(brief(id) + " is complete by " + brief(payment) + ", whose money is not here");

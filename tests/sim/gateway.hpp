@@ -1,15 +1,15 @@
-// A payment gateway with a ledger of its own, which no crash of the node touches. It is idempotent
-// by the payment's id, for as long as it remembers the key, and otherwise as bad as the dice say:
-// it declines, hangs with or without taking the money or giving it back, answers what nobody can
-// read (the call throws), answers later by itself or twice, captures after it has refused, turns us
-// away, refuses refunds for good, and knows nothing of a charge that is only just made.
+// A payment gateway with a ledger of its own, which no crash of the node touches. It keeps one
+// intent for each payment, and is otherwise as bad as the dice say: it declines, hangs with or
+// without taking the money or giving it back, answers what nobody can read (the call throws),
+// answers later by itself or twice, captures after it has refused, turns us away, and refuses
+// refunds for good.
 #pragma once
 
 #include <deque>
-#include <functional>
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "actors/market/payments/payment_gateway.hpp"
 #include "tests/sim/oracle.hpp"
@@ -31,41 +31,32 @@ struct GatewayMoods {
   std::size_t refund_refuses = 4;         // for good: somebody has to give it back by hand
   std::size_t throws = 6;                 // a poisonous answer, with or without taking the money
   std::size_t turns_away = 6;             // our key is wrong, for now
-  std::size_t cannot_look = 3;            // looking up fails
-  DurationMs forgets_after_ms = 24 * 3'600'000;  // its idempotency keys
-  DurationMs knows_after_ms = 500;               // a new charge, when it is looked for
+  std::size_t cannot_look = 3;            // reading or cancelling an intent fails
 };
 
 class LedgerGateway final : public PaymentGateway {
  public:
   struct Entry {
-    Order::ChargeCard request;
+    Money amount;
+    bool is_refused = false;
+    bool is_cancelled = false;
     bool is_captured = false;
     bool is_contradicted = false;  // it was refused, or written off, before it was captured
     bool refund_is_refused = false;
     int refunds = 0;
-    DurationMs asked_at = 0;  // first, by the world's steady time: its key lives from then
-    DurationMs captured_at = 0;
+    std::vector<RefundReport> listed = {};  // without what went back by hand
     [[nodiscard]] bool keeps_money() const { return is_captured && refunds == 0; }
   };
   // What the gateway says by itself, as a web hook would; repeated until it was taken.
   struct Message {
     PaymentId payment;
-    std::variant<Order::Captured, Order::Refused> outcome;
+    IntentReport intent;
   };
 
-  // `steady_ms`: the world's time, which never jumps.
-  LedgerGateway(Oracle& oracle, Trace& trace, test::Dice& dice, GatewayMoods moods,
-                std::function<DurationMs()> steady_ms)
-      : oracle_(oracle),
-        trace_(trace),
-        dice_(dice),
-        moods_(moods),
-        steady_ms_(std::move(steady_ms)) {}
+  LedgerGateway(Oracle& oracle, Trace& trace, test::Dice& dice, GatewayMoods moods)
+      : oracle_(oracle), trace_(trace), dice_(dice), moods_(moods) {}
 
-  ChargeOutcome charge(const Order::ChargeCard& charge) override;
-  LookUpOutcome look_up(const Order::ChargeCard& charge) override;
-  RefundOutcome refund(const Order::GiveBack& refund) override;
+  GatewayReply perform(const Order::GatewayCall& call) override;
   AmountLimits limits() const override { return {}; }
 
   // ---- what an operator sees in its books, and does there by hand
@@ -81,9 +72,6 @@ class LedgerGateway final : public PaymentGateway {
   // The books of another one, as far as the oracle knows of them.
   void take_over(const LedgerGateway& other);
 
-  void forget_after(DurationMs ms) { moods_.forgets_after_ms = ms; }
-  void know_after(DurationMs ms) { moods_.knows_after_ms = ms; }
-
   // From now on every answer is prompt and true.
   void heal() {
     moods_ = {.refuses = moods_.refuses,
@@ -97,9 +85,7 @@ class LedgerGateway final : public PaymentGateway {
               .refund_refuses = 0,
               .throws = 0,
               .turns_away = 0,
-              .cannot_look = 0,
-              .forgets_after_ms = moods_.forgets_after_ms,
-              .knows_after_ms = moods_.knows_after_ms};
+              .cannot_look = 0};
   }
 
   // The oldest message of each payment comes before its later ones.
@@ -111,16 +97,18 @@ class LedgerGateway final : public PaymentGateway {
 
  private:
   bool happens(std::size_t one_in) { return one_in > 0 && dice_.one_in(one_in); }
-  ChargeOutcome decide(const Order::ChargeCard& charge, Entry& entry);
+  GatewayReply create(const Order::GatewayCall& call);
+  GatewayReply confirm(const Order::GatewayCall& call, Entry& entry);
+  GatewayReply decide(const Order::GatewayCall& call, Entry& entry);
+  GatewayReply refund(const Order::GatewayCall& call, Entry& entry);
+  void note(const char* what, const PaymentId& payment);
   void capture(const PaymentId& payment, Entry& entry);
-  static Order::Captured captured(const PaymentId& payment) { return {"ch_" + payment.hex()}; }
   void report(std::string what) const { oracle_.findings().report("P3", std::move(what)); }
 
   Oracle& oracle_;
   Trace& trace_;
   test::Dice& dice_;
   GatewayMoods moods_;
-  std::function<DurationMs()> steady_ms_;
   std::map<PaymentId, Entry> ledger_;
   std::set<PaymentId> written_off_;
   std::deque<Message> outbox_;

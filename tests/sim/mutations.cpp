@@ -8,7 +8,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/payments/gateway_actor.hpp"
+#include "actors/market/payments/call_scheduler.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -50,8 +50,8 @@ std::string_view name_of(Mutation mutation) {
       "forget_refund",
       "execute_late",
       "believe_absence",
-      "charge_forgotten_key",
-      "believe_nothing_known",
+      "assume_cancelled",
+      "assume_refunded",
       "forget_look_up",
       "apply_uncommitted",
       "lead_under_old_epoch",
@@ -271,27 +271,21 @@ void Mutant::on_append(Append& append) {
 
 // ---- the gateway
 
-ChargeOutcome MutantGateway::charge(const Order::ChargeCard& charge) {
-  auto asked = charge;
-  if (mutation_ == Mutation::new_key_per_attempt && !asked_.insert(charge.payment).second)
-    asked.payment = PaymentId::mint(clock_.now_ms(), charge.payment.slot(), ++ids_);
-  auto outcome = true_one_.charge(asked);
-  if (mutation_ == Mutation::unknown_is_declined && std::holds_alternative<Unknown>(outcome))
-    return Order::Refused{"no answer", {}};
-  return outcome;
-}
-
-LookUpOutcome MutantGateway::look_up(const Order::ChargeCard& charge) {
-  if (mutation_ == Mutation::charge_forgotten_key) {
-    const auto outcome = true_one_.charge(charge);
-    if (const auto* captured = std::get_if<Order::Captured>(&outcome)) return *captured;
-    if (const auto* refused = std::get_if<Order::Refused>(&outcome)) return *refused;
-    return Unknown{"no answer"};
-  }
-  auto outcome = true_one_.look_up(charge);
-  if (mutation_ == Mutation::believe_nothing_known && std::holds_alternative<NothingKnown>(outcome))
-    return Order::Refused{"nothing known", {}};
-  return outcome;
+GatewayReply MutantGateway::perform(const Order::GatewayCall& call) {
+  using enum GatewayEndpoint;
+  auto asked = call;
+  if (mutation_ == Mutation::new_key_per_attempt && call.endpoint == confirm_intent &&
+      !asked_.insert(call.payment.id).second)
+    asked.payment.id = PaymentId::mint(clock_.now_ms(), call.payment.id.slot(), ++ids_);
+  GatewayReply reply = true_one_.perform(asked);
+  if (!std::holds_alternative<Unknown>(reply)) return reply;
+  if (mutation_ == Mutation::unknown_is_declined && call.endpoint == confirm_intent)
+    return RefusalReport{"no answer"};
+  if (mutation_ == Mutation::assume_cancelled && call.endpoint == cancel_intent)
+    return IntentReport{call.payment.intent.id, IntentReport::Status::cancelled};
+  if (mutation_ == Mutation::assume_refunded && call.endpoint == create_refund)
+    return RefundsReport{{{"re_assumed", call.refund, Refund::Status::succeeded, call.amount}}};
+  return reply;
 }
 
 }  // namespace usher::sim

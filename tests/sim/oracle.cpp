@@ -238,9 +238,16 @@ void Oracle::judge_order(const OrderId& id, const Order::State& order, const Ord
       report("P3", name + ": a payment is written off that is not in flight");
     return;
   }
-  if (const auto* recheck = std::get_if<Order::RecheckScheduled>(&event)) {
-    if (!payment_is(recheck->payment, PaymentStatus::declined))
-      report("P3", name + ": a payment is rechecked that was not declined");
+  if (const auto* changed = std::get_if<Order::IntentChanged>(&event)) {
+    const auto* payment = order.find_payment(changed->payment);
+    if (!payment || changed->intent.phase <= payment->intent.phase)
+      report("P3", name + ": an intent does not advance");
+    return;
+  }
+  if (const auto* changed = std::get_if<Order::RefundChanged>(&event)) {
+    const auto* payment = order.find_payment(changed->payment);
+    if (!payment || !payment->has_charge() || payment->status == PaymentStatus::captured)
+      report("P3", name + ": a refund of money that does not have to go back");
     return;
   }
   const auto& refunded = std::get<Order::Refunded>(event);

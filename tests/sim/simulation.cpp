@@ -27,8 +27,6 @@ namespace {
 
 // Longer than anybody waits, with every jump of the clock added.
 constexpr DurationMs patience_ms = 3'600'000;
-// More than all jumps of a run come to.
-constexpr DurationMs jumps_ms_max = 12 * 3'600'000;
 
 class Simulation {
  public:
@@ -41,17 +39,12 @@ class Simulation {
         oracle_(findings_),
         weather_(draw_weather(dice_)),
         options_(draw_options(dice_)),
-        gateway_(oracle_, trace_, dice_, weather_.gateway, [this] { return world_.steady_ms(); }),
+        gateway_(oracle_, trace_, dice_, weather_.gateway),
         clients_(oracle_, trace_, dice_, draw_clients(dice_)),
         ending_(oracle_, ShardMap{options_.shard_count}),
         live_per_buyer_max_(plan.seed % 3 == 0 ? 2 : 0),
         mutant_(plan.mutation, oracle_, world_.clock(), [this] { return journal_.get(); }),
         mutant_gateway_(gateway_, plan.mutation, world_.clock()) {
-    // Its keys live a little longer than the node believes; by a wall clock that jumps, than the
-    // jumps can make of it.
-    gateway_.forget_after(options_.gateway_key_life_ms +
-                          (weather_.jumps > 0 ? jumps_ms_max : DurationMs{1}));
-    gateway_.know_after(options_.look_up_lag_ms / 2);
     if (weather_.has_others) {
       others_ = std::make_shared<test::FickleCluster>(plan.seed);
       others_->commits = weather_.commits;

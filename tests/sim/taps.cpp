@@ -11,9 +11,9 @@ namespace usher::sim {
 void say_as_before(caf::mailbox_element& message) {
   constexpr char no_text = '\0';  // an empty text's length
   if (auto* ask = get_if<Ask<Order>>(message)) {
-    auto* settled = std::get_if<Order::SettlePayment>(&ask->command);
-    auto* refused = settled ? std::get_if<Order::Refused>(&settled->outcome) : nullptr;
-    if (refused) refused->code.clear();
+    auto* observed = std::get_if<Order::Observe>(&ask->command);
+    auto* intent = observed ? std::get_if<IntentReport>(&observed->report) : nullptr;
+    if (intent) intent->code.clear();
   } else if (auto* request = get_if<AppendRequest>(message)) {
     for (auto& stream : request->append.streams)
       for (NewRecord& record : stream.records) {

@@ -75,9 +75,6 @@ MarketOptions draw_options(test::Dice& dice) {
   options.gateway_workers = one_of(dice, {1, 4});
   options.gateway_queue_max = one_of(dice, {1, 1'000});
   options.password_workers = 1;
-  options.gateway_key_life_ms = static_cast<DurationMs>(one_of(dice, {5'000, 60'000, 82'800'000}));
-  options.look_up_after_ms = static_cast<DurationMs>(one_of(dice, {0, 5'000, 60'000}));
-  options.look_up_lag_ms = static_cast<DurationMs>(one_of(dice, {1'000, 20'000}));
   if (options.gateway_workers == 1) options.let_go_after_ms = 100;  // else hardly ever
   options.recover_from_memory = dice.below(2) == 0;
   options.idle_actors_max = options.active_aggregates_max == 16 ? 512 : 1;

@@ -23,7 +23,7 @@ struct MarketOptions : RuntimeOptions {
   std::size_t password_queue_max = 10'000;   // jobs: past it overloaded
   DurationMs password_wait_ms_max = 15'000;  // likewise, at once
   std::size_t gateway_workers = 32;
-  std::size_t gateway_queue_max = 100'000;  // of each line (gateway_line.hpp)
+  std::size_t gateway_queue_max = 100'000;  // of each queue (call_scheduler.hpp)
   std::size_t payments_awaited_max =
       2'048;  // by OrderService::pay; further ones are answered at once
   // A payment without an outcome is asked for again under its key, which the gateway forgets; from

@@ -12,7 +12,6 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/payments/checked_call.hpp"
-#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"
@@ -41,7 +40,7 @@ constexpr std::size_t joined_reads_max = 256;  // per queued read
 std::uint8_t requests_of(const Order::GatewayCall& call) {
   if (call.endpoint == GatewayEndpoint::reverse_transfer) return 3;  // charge, transfer, reversal
   const bool converts_token =
-      call.endpoint == GatewayEndpoint::confirm_intent && !needs_intent(call.payment.token);
+      call.endpoint == GatewayEndpoint::confirm_intent && is_card_token(call.payment.token);
   return converts_token ? 2 : 1;
 }
 
@@ -85,9 +84,7 @@ class CallScheduler {
                                        .queue_max = options->gateway_workers},
                                       &gauges->gateway_queue, runtime->log);
     return {
-        [&here](AskGateway& ask) {
-          here.take(std::get<Order::GatewayCall>(std::move(ask.request)), ask.trace);
-        },
+        [&here](AskGateway& ask) { here.take(std::move(ask.call), ask.trace); },
         [&here](PacedWork& work) { here.take(std::move(work)); },
         [&here](CallsMayStart) { here.start_calls(); },
         [&here](Stop) { here.stop(); },
@@ -139,7 +136,8 @@ class CallScheduler {
   void take(Order::GatewayCall call, const Trace& trace) {
     const GatewayEndpoint endpoint = call.endpoint;
     const PaymentId payment = call.payment.id;
-    if (is_stopping_) return;
+    if (!call.buyer_address) ++gauges_->gateway_asked;  // it comes a second time with the address
+    if (is_stopping_ || !leads(call.order)) return;
     if (endpoint == GatewayEndpoint::cancel_intent) withdraw_confirmation(payment);
     Queue& queue = queue_of(endpoint, /*of_orders=*/true);
     const auto covering = covering_call(call);
@@ -169,7 +167,7 @@ class CallScheduler {
   void add_address(Order::GatewayCall call, const Trace& trace) const {
     add_addresses_(std::move(call), [scheduler = caf::actor{self_},
                                      trace](const Answered<Order::GatewayCall>& whole) {
-      if (whole) caf::anon_send(scheduler, AskGateway{whole->order, *whole, trace});
+      if (whole) caf::anon_send(scheduler, AskGateway{*whole, trace});
     });
   }
 

@@ -22,6 +22,12 @@
 
 namespace usher {
 
+// From an order to the scheduler.
+struct AskGateway {
+  Order::GatewayCall call;
+  Trace trace = current_trace();  // of the request that it follows from; a reminder has none
+};
+
 // See PaymentService::run_paced.
 struct PacedWork {
   GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
@@ -38,7 +44,7 @@ struct PacedWork {
 // Answers with the call and as many of its addresses as it could read. Must not block.
 using AddAddresses = std::function<void(Order::GatewayCall, Callback<Order::GatewayCall>)>;
 
-// Takes AskGateway with a GatewayCall, PacedWork, and Stop.
+// Takes AskGateway, PacedWork, and Stop.
 caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
                                 const MarketOptions& options, MarketGauges& gauges,
                                 PaymentGateway& gateway, GatewayPacer& pacer,
@@ -46,4 +52,5 @@ caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtim
 
 }  // namespace usher
 
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::AskGateway)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::PacedWork)

@@ -50,18 +50,6 @@ GatewayReply reply_for_other_mode(const Order::GatewayCall& call) {
   }
 }
 
-GatewayReply look_up_charge(PaymentGateway& gateway, const Order::GatewayCall& call) {
-  const Order::Payment& payment = call.payment;
-  const auto found = gateway.look_up(
-      {payment.id, call.amount, payment.token, payment.at, /*again=*/true, call.order, call.title});
-  if (const auto* unknown = std::get_if<Unknown>(&found)) return *unknown;
-  if (const auto* refused = std::get_if<Order::Refused>(&found))
-    return RefusalReport{refused->reason, refused->code};
-  if (const auto* captured = std::get_if<Order::Captured>(&found))
-    return IntentReport{{}, IntentReport::Status::succeeded, call.amount, {}, captured->charge};
-  return IntentReport{};
-}
-
 Anomaly wrong_amount(const std::string& what, Money reported, Money expected) {
   return {what + " has the amount " + std::to_string(reported.minor) + " instead of " +
           std::to_string(expected.minor) + " (minor units)"};
@@ -100,8 +88,8 @@ std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const RefundsR
 
 GatewayReply validated_reply(PaymentGateway& gateway, const Order::GatewayCall& call) {
   if (is_of_other_mode(call.payment, gateway.mode())) return reply_for_other_mode(call);
-  if (call.endpoint == GatewayEndpoint::charges) return look_up_charge(gateway, call);
   GatewayReply reply = gateway.perform(call);
+  if (call.endpoint == GatewayEndpoint::charges) return reply;  // it has no intent
   const auto* report = std::get_if<GatewayReport>(&reply);
   std::optional<Anomaly> anomaly;
   if (const auto* intent = std::get_if<IntentReport>(report)) anomaly = anomaly_in(call, *intent);

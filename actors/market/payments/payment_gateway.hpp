@@ -18,37 +18,17 @@ namespace usher {
 // No answer, or one that says neither yes nor no: money may have been taken, so the same request,
 // with the same key, is made again until the outcome is definite (P3).
 struct Unknown {
-  std::string why;  // for the log; names no secret
-  // The gateway will not take this key again, so only looking up can find out.
-  bool key_is_spent = false;
-  bool misconfigured =
-      false;               // see below; only that some earlier attempt may have been carried out
-  bool is_answer = false;  // it did answer, and asking again is not likely to change what it says
+  std::string why;             // for the log; names no secret
+  bool misconfigured = false;  // see below; an earlier attempt may have been carried out
 };
 // The gateway refuses us, not the card (a wrong key, a currency that the account does not have):
 // nothing was charged, and nothing will be before an operator mends it.
 struct Misconfigured {
   std::string why;  // for the log; names no secret
 };
-struct NothingKnown {};
 
-struct RefundDone {
-  bool is_pending = false;  // taken on, and under way: the gateway goes on by itself
-};
-struct RefundRefused {  // for good: asking again changes nothing
-  std::string why;
-};
-
-// What the buyer of an authentication_required reads.
-inline constexpr std::string_view needs_bank_words =
-    "Your bank wants you to confirm this payment (3-D Secure), which is not possible here yet. "
-    "Nothing was charged. Please pay with another card.";
 inline constexpr std::string_view failed_challenge_words =
     "Your bank could not confirm this payment (3-D Secure). Nothing was charged.";
-
-using ChargeOutcome = std::variant<Order::Captured, Order::Refused, Misconfigured, Unknown>;
-using LookUpOutcome = std::variant<Order::Captured, Order::Refused, NothingKnown, Unknown>;
-using RefundOutcome = std::variant<RefundDone, RefundRefused, Unknown>;
 
 struct Throttled {};  // 429: the call was not executed and keeps its place in the queue
 // A reply that is malformed, has an unknown status, or names another currency, order or payment.
@@ -86,22 +66,11 @@ class SandboxControls {
 class PaymentGateway {
  public:
   virtual ~PaymentGateway() = default;
-  // Any thread; blocks until answered or timed out. Idempotent by `charge.payment`, for as long as
-  // the gateway remembers it.
-  [[nodiscard]] virtual ChargeOutcome charge(const Order::ChargeCard& charge) = 0;
-  // What the gateway knows of a charge. Charges nothing.
-  [[nodiscard]] virtual LookUpOutcome look_up(const Order::ChargeCard& charge) = 0;
-  // Of the whole charge, so a second one is refused as done, however old the first one's key is.
-  [[nodiscard]] virtual RefundOutcome refund(const Order::GiveBack& refund) = 0;
-  [[nodiscard]] virtual AmountLimits limits() const = 0;
-  // For how long it still wants to be left alone: until then all is Unknown. Does not block.
-  [[nodiscard]] virtual DurationMs rest_ms() const { return 0; }
 
   // These three do not block.
+  [[nodiscard]] virtual AmountLimits limits() const = 0;
   [[nodiscard]] virtual PaymentMode mode() const { return PaymentMode::unrecorded; }
   [[nodiscard]] virtual GatewayRates rates() const { return {}; }
-  // Whether a new payment with this token goes through perform() instead of charge().
-  [[nodiscard]] virtual bool uses_intent(std::string_view /*token*/) const { return false; }
 
   // One attempt, without retries or pauses. Writes are idempotent by endpoint and payment id; a
   // refund by its id, and a reversal by payment id and amount.
@@ -116,20 +85,21 @@ class PaymentGateway {
   //   list_disputes     DisputesReport, likewise
   //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`;
   //                     RefusalReport if the payee lacks the money
-  [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& /*call*/) {
-    return Misconfigured{"this gateway supports only charges"};
-  }
+  //   charges           of a stored charge: a succeeded IntentReport without an id, RefusalReport,
+  //                     or an empty IntentReport if it was not found
+  // Any thread; blocks until answered or timed out.
+  [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& call) = 0;
 
   // Null if this gateway has none.
   [[nodiscard]] virtual GatewayAdmin* admin() { return nullptr; }
   [[nodiscard]] virtual SandboxControls* sandbox() { return nullptr; }
 };
 
-// The sandbox: what happens is decided by the token. Charging twice under one payment gives the
+// The sandbox: what happens is decided by the token. Confirming twice under one payment gives the
 // same charge, also after a restart: the charge's name follows from the payment's.
 //   tok_visa, tok_mastercard, ...           captured
 //   tok_chargeDeclined, ...InsufficientFunds, ...ExpiredCard   refused
-//   tok_authenticationRequired              refused: the bank wants 3-D Secure
+//   tok_authenticationRequired              refused: 3-D Secure has failed
 //   tok_slow                                captured, after `slow_ms`
 //   tok_unknown                             no answer the first time, captured when asked again
 //   tok_hang                                never a definite answer
@@ -167,9 +137,9 @@ struct StripeOptions {
 [[nodiscard]] inline bool is_confirmation_token(std::string_view token) {
   return token.starts_with("ctoken_");
 }
-// The charges API takes only the other tokens.
-[[nodiscard]] inline bool needs_intent(std::string_view token) {
-  return token.starts_with("pm_") || is_confirmation_token(token);
+// A card token becomes a payment method before an intent is confirmed with it.
+[[nodiscard]] inline bool is_card_token(std::string_view token) {
+  return !token.starts_with("pm_") && !is_confirmation_token(token);
 }
 
 }  // namespace usher

@@ -96,8 +96,9 @@ class SandboxAdmin final : public GatewayAdmin {
   }
 };
 
-bool is_good(std::string_view token) {
-  return std::find(good_tokens.begin(), good_tokens.end(), token) != good_tokens.end();
+bool pays(std::string_view card) {
+  return std::ranges::contains(good_tokens, card) || card == "tok_slow" || card == "tok_unknown" ||
+         delays_refunds(card) || is_disputed_card(card);
 }
 
 struct Refusing {
@@ -115,7 +116,7 @@ constexpr std::array<Refusing, 7> bad_tokens = {{
     {"tok_chargeDeclinedProcessingError", "An error occurred while processing your card.",
      decline::processing_error},
     {"tok_chargeDeclinedFraudulent", "Your card was declined.", decline::card_declined},
-    {"tok_authenticationRequired", needs_bank_words, decline::authentication_required},
+    {"tok_authenticationRequired", failed_challenge_words, decline::authentication_required},
 }};
 
 // Replies follow from the card and the order's own state, so they survive restarts and failovers.
@@ -123,42 +124,10 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
  public:
   explicit SandboxGateway(SandboxOptions options) : options_(options) {}
 
-  ChargeOutcome charge(const Order::ChargeCard& charge) override {
-    for (const auto& bad : bad_tokens)
-      if (charge.token == bad.token)
-        return Order::Refused{std::string{bad.reason}, std::string{bad.code}};
-    if (charge.token == "tok_slow") {
-      pause(options_.slow_ms);
-      return captured(charge.payment);
-    }
-    if (charge.token == "tok_hang" ||
-        (charge.token == "tok_unknown" && attempted_.add(charge.payment, true))) {
-      pause(options_.unknown_ms);
-      return Unknown{"the sandbox gave no answer"};
-    }
-    if (is_good(charge.token) || charge.token == "tok_unknown") return captured(charge.payment);
-    return Order::Refused{"No such token.", std::string{decline::card_unusable}};
-  }
-
-  // Whether money was taken follows from the token.
-  LookUpOutcome look_up(const Order::ChargeCard& charge) override {
-    if (is_good(charge.token) || charge.token == "tok_slow" || charge.token == "tok_unknown")
-      return captured(charge.payment);
-    return NothingKnown{};
-  }
-
   AmountLimits limits() const override { return {}; }
-
-  RefundOutcome refund(const Order::GiveBack&) override { return RefundDone{}; }
-
   PaymentMode mode() const override { return PaymentMode::sandbox; }
   GatewayAdmin* admin() override { return &admin_; }
   SandboxControls* sandbox() override { return this; }
-
-  bool uses_intent(std::string_view token) const override {
-    return token.starts_with("pm_") || needs_challenge(token) || delays_refunds(token) ||
-           is_disputed_card(token);
-  }
 
   GatewayReply perform(const Order::GatewayCall& request) override {
     switch (request.endpoint) {
@@ -178,8 +147,10 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
         return disputes(request);
       case GatewayEndpoint::reverse_transfer:
         return ReversalReport{request.amount};
+      case GatewayEndpoint::charges:
+        return stored_charge(request);
       default:
-        return PaymentGateway::perform(request);
+        return Misconfigured{"an order cannot call this endpoint"};
     }
   }
 
@@ -197,7 +168,7 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
   static IntentReport intent(const Order::GatewayCall& request, Status status) {
     IntentReport report{"pi_" + request.payment.id.hex(), status, request.amount};
     if (status == Status::requires_action) report.client_secret = report.id + "_secret_sandbox";
-    if (status == Status::succeeded) report.charge = captured(request.payment.id).charge;
+    if (status == Status::succeeded) report.charge = "ch_" + request.payment.id.hex();
     return report;
   }
   static IntentReport declined(const Order::GatewayCall& request, std::string_view reason,
@@ -211,12 +182,26 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
   GatewayReply confirm(const Order::GatewayCall& request) {
     const auto card = sandbox_card(request.payment.token);
     if (needs_challenge(card)) return intent(request, Status::requires_action);
-    if (delays_refunds(card) || is_disputed_card(card)) return intent(request, Status::succeeded);
-    const auto outcome = charge({request.payment.id, request.amount, card});
-    if (const auto* unknown = std::get_if<Unknown>(&outcome)) return *unknown;
-    if (const auto* refusal = std::get_if<Order::Refused>(&outcome))
-      return declined(request, refusal->reason, refusal->code);
-    return intent(request, Status::succeeded);
+    if (card == "tok_slow") pause(options_.slow_ms);
+    if (card == "tok_hang" || (card == "tok_unknown" && attempted_.add(request.payment.id, true))) {
+      pause(options_.unknown_ms);
+      return Unknown{"the sandbox gave no answer"};
+    }
+    return outcome_of(request, card);
+  }
+
+  static IntentReport outcome_of(const Order::GatewayCall& request, std::string_view card) {
+    for (const auto& bad : bad_tokens)
+      if (card == bad.token) return declined(request, bad.reason, bad.code);
+    if (pays(card)) return intent(request, Status::succeeded);
+    return declined(request, "No such token.", decline::card_unusable);
+  }
+
+  static GatewayReport stored_charge(const Order::GatewayCall& request) {
+    if (request.payment.token == "tok_hang") return IntentReport{};
+    const IntentReport found = outcome_of(request, request.payment.token);
+    if (found.status == Status::declined) return RefusalReport{found.reason, found.code};
+    return found;
   }
 
   IntentReport retrieve(const Order::GatewayCall& request) const {
@@ -263,8 +248,6 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
                      is_lost ? Dispute::Status::lost : Dispute::Status::open, request.amount,
                      "fraudulent"}}};
   }
-
-  static Order::Captured captured(const PaymentId& payment) { return {"ch_" + payment.hex()}; }
 
   static void pause(DurationMs ms) { std::this_thread::sleep_for(std::chrono::milliseconds(ms)); }
 

@@ -5,7 +5,6 @@
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
-#include "actors/market/payments/stripe_answers.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
 #include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
@@ -17,6 +16,26 @@ namespace usher::stripe {
 namespace {
 
 constexpr int pages_per_charge_max = 10;  // of a hundred refunds or disputes
+
+// A refusal that is about the card or the amount, and not about the shop.
+std::optional<RefusalReport> refusal_of_payment(const Exchange& reply) {
+  const Error& error = reply.error;
+  if (reply.status() == 402 || error.type == "card_error") {
+    auto refused = declined(error);
+    return RefusalReport{std::move(refused.reason), std::move(refused.code)};
+  }
+  if (error.code == "amount_too_small")
+    return RefusalReport{
+        "This price is below what our payment service can charge. Nothing was charged.",
+        std::string{decline::amount_too_small}};
+  if (error.code == "amount_too_large")
+    return RefusalReport{
+        "This price is above what our payment service can charge. Nothing was charged.",
+        std::string{decline::amount_too_large}};
+  if (!is_about_the_card(error)) return std::nullopt;
+  return RefusalReport{words(error.message, "The card could not be used."),
+                       as_code(error.code, decline::card_unusable)};
+}
 
 class PaymentCalls {
  public:
@@ -64,7 +83,7 @@ class PaymentCalls {
 
   GatewayReply confirm_intent() {
     std::string method = payment_.token;
-    if (!needs_intent(method)) {
+    if (is_card_token(method)) {
       const Exchange made{client_.post("/v1/payment_methods", key("method"),
                                        {{"type", "card"}, {"card[token]", payment_.token}})};
       if (!made.succeeded()) return confirmation_failure(made);
@@ -317,10 +336,7 @@ class PaymentCalls {
         reply.error.param.starts_with("transfer_data"))
       return RefusalReport{"The seller cannot receive payments at the moment. Nothing was charged.",
                            std::string{decline::payment_unavailable}};
-    // Errors about the card and the amount are the same as in the charges API.
-    const auto outcome = read_charge(*reply.http, AskedCharge{payment_.id});
-    if (const auto* refusal = std::get_if<Order::Refused>(&outcome))
-      return RefusalReport{refusal->reason, refusal->code};
+    if (auto refusal = refusal_of_payment(reply)) return *std::move(refusal);
     return reply.failure();
   }
 

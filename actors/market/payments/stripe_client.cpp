@@ -8,46 +8,37 @@ namespace usher::stripe {
 
 HttpResult Client::get(const std::string& path, const Form& query) {
   constexpr std::size_t list_bytes_max = 4 << 20;  // a hundred objects with their metadata
-  auto request =
-      prepare(query.empty() ? path : path + "?" + url_encoded(query), {}, ApiVersion::pinned);
+  auto request = prepare(query.empty() ? path : path + "?" + url_encoded(query), {});
   request.body_bytes_max = list_bytes_max;
   return send(request);
 }
 
-HttpResult Client::post(const std::string& path, const std::string& key, const Form& form,
-                        ApiVersion version) {
-  auto request = prepare(path, key, version);
+HttpResult Client::post(const std::string& path, const std::string& key, const Form& form) {
+  auto request = prepare(path, key);
   request.post = &form;
   return send(request);
 }
 
 HttpResult Client::post_json(const std::string& path, const std::string& key,
                              const std::string& json) {
-  auto request = prepare(path, key, ApiVersion::pinned);
+  auto request = prepare(path, key);
   request.headers.emplace_back("Content-Type: application/json");
   request.body = &json;
   return send(request);
 }
 
-DurationMs Client::rest_ms() const {
-  const auto left = rests_until_.load() - std::chrono::steady_clock::now();
-  return std::max<DurationMs>(std::chrono::ceil<std::chrono::milliseconds>(left).count(), 0);
-}
-
-HttpsCall Client::prepare(const std::string& target, const std::string& key, ApiVersion version) {
+HttpsCall Client::prepare(const std::string& target, const std::string& key) {
   HttpsCall request;
   request.url = options_.base_url + target;
   request.headers = {"Authorization: Bearer " + options_.secret_key};
-  if (version == ApiVersion::pinned)
-    request.headers.push_back("Stripe-Version: " + std::string{pinned_version});
+  request.headers.push_back("Stripe-Version: " + std::string{pinned_version});
   if (!key.empty()) request.headers.push_back("Idempotency-Key: " + key);
   if (const auto& parent = current_trace().parent; !parent.empty())
     request.headers.push_back("traceparent: " + std::string{parent.view()});
   request.timeout_ms = options_.timeout_ms;
   request.retry_header = "Stripe-Should-Retry";
   request.ca_file = options_.ca_file;
-  // A charge relies on NoAnswer::was_sent, which is exact only on a new connection.
-  if (options_.uses_intents && version == ApiVersion::pinned) request.connections = &connections_;
+  request.connections = &connections_;
   return request;
 }
 
@@ -55,7 +46,7 @@ HttpsCall Client::prepare(const std::string& target, const std::string& key, Api
 HttpResult Client::send(const HttpsCall& request) {
   constexpr int first_server_error = 500;
   constexpr std::int64_t rest_s_max = 10;  // buyers are waiting
-  if (rest_ms() > 0)
+  if (std::chrono::steady_clock::now() < rests_until_.load())
     return tl::unexpected{NoAnswer{"waiting for the gateway's Retry-After", false}};
   auto answer = call(request);
   const int status = answer ? answer->status : 0;

@@ -14,9 +14,6 @@ namespace usher::stripe {
 inline constexpr std::string_view pinned_version = "2026-12-16.endive";
 inline constexpr int throttled_status = 429;
 
-// Writes of the charges API send no version, so that a retry after an upgrade is the same request.
-enum class ApiVersion { pinned, account_default };
-
 using HttpResult = tl::expected<HttpsAnswer, NoAnswer>;
 
 class Client {
@@ -26,25 +23,21 @@ class Client {
 
   [[nodiscard]] HttpResult get(const std::string& path, const Form& query = {});
   // `key` is the idempotency key; empty: none.
-  [[nodiscard]] HttpResult post(const std::string& path, const std::string& key, const Form& form,
-                                ApiVersion version = ApiVersion::pinned);
+  [[nodiscard]] HttpResult post(const std::string& path, const std::string& key, const Form& form);
   [[nodiscard]] HttpResult post_json(const std::string& path, const std::string& key,
                                      const std::string& json);
 
-  // The time left of a Retry-After. No request is sent until then.
-  [[nodiscard]] DurationMs rest_ms() const;
   [[nodiscard]] const Currency& currency() const { return options_.currency; }
   [[nodiscard]] const StripeOptions& options() const { return options_; }
   [[nodiscard]] PaymentMode mode() const { return stripe_mode(options_.secret_key); }
 
  private:
-  [[nodiscard]] HttpsCall prepare(const std::string& target, const std::string& key,
-                                  ApiVersion version);
+  [[nodiscard]] HttpsCall prepare(const std::string& target, const std::string& key);
   [[nodiscard]] HttpResult send(const HttpsCall& request);
 
   const StripeOptions& options_;
   HttpsConnections connections_;
-  std::atomic<std::chrono::steady_clock::time_point> rests_until_{};
+  std::atomic<std::chrono::steady_clock::time_point> rests_until_{};  // by a Retry-After
 };
 
 }  // namespace usher::stripe

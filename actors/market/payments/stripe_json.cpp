@@ -185,7 +185,7 @@ Order::Refused declined(const Error& error) {
   const auto by_code = as_code(error.code, decline::card_declined);
   auto code = as_code(error.decline_code, by_code);  // the bank's word says more
   if (code == decline::authentication_required || by_code == decline::authentication_required)
-    return {std::string{needs_bank_words}, std::string{decline::authentication_required}};
+    return {std::string{failed_challenge_words}, std::string{decline::authentication_required}};
   return {words(error.message, "Your card was declined."), std::move(code)};
 }
 

@@ -86,23 +86,12 @@ Task<bool> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs d
 
 Task<Order::StartPayment> CafPayments::add_terms(OrderId order, Order::StartPayment start,
                                                  TimeMs deadline) {
-  const PaymentMode mode = parts_.gateway.mode();
-  const bool uses_intent = parts_.gateway.uses_intent(start.token);
-  const bool pays_seller = options_.payouts && (uses_intent || mode == PaymentMode::sandbox);
-  if (is_confirmation_token(start.token) && !all_nodes_read_release_0_4())
+  if (!all_nodes_read_payment_terms() ||
+      (is_confirmation_token(start.token) && !all_nodes_read_release_0_4()))
     return answered<Order::StartPayment>(awaits_upgrade());
-  if (!all_nodes_read_payment_terms()) {
-    // Until then only the charges API is usable, which takes no payment method and pays no seller.
-    if (pays_seller || (uses_intent && start.token.starts_with("pm_")))
-      return answered<Order::StartPayment>(failed_with(Failure::unavailable));
-    return answered<Order::StartPayment>(std::move(start));
-  }
-  // Before the ledger, a plain sandbox charge is recognised by its id. That fails if the operator
-  // settles it under another one.
-  if (uses_intent || pays_seller || mode != PaymentMode::sandbox || all_nodes_read_release_0_4())
-    start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
+  start.terms = {parts_.gateway.mode(), /*uses_intent=*/true, options_.challenge_ms};
   if (all_nodes_read_release_0_4()) start.books = Books{};
-  if (pays_seller) return add_payout_terms(order, std::move(start), deadline);
+  if (options_.payouts) return add_payout_terms(order, std::move(start), deadline);
   if (const auto known = committed_here<Order>(queries_.runtime(), order);
       known && !known->state->resale)
     return answered<Order::StartPayment>(std::move(start));

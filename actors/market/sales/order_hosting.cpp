@@ -11,7 +11,7 @@
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
-#include "actors/market/payments/gateway_actor.hpp"
+#include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/outbox.hpp"
@@ -444,10 +444,8 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
     for (const OrderId& night : season->nights) outbox.tell<Order>(night, Order::DropNight{});
     return;
   }
-  AskGateway ask{id, effect};
-  if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
-  if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;
-  if (auto* call = std::get_if<Order::GatewayCall>(&ask.request)) call->order = id;
+  AskGateway ask{std::get<Order::GatewayCall>(effect)};
+  ask.call.order = id;
   outbox.send_outside(std::move(ask));
 }
 

@@ -24,7 +24,6 @@
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
-#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/decline_limit.hpp"
@@ -103,8 +102,6 @@ struct Node::Impl {
              hosting_of<TicketShop>()),
         scheduler(spawn_call_scheduler(system, node.runtime(), options, gauges, parts.gateway,
                                        pacer, std::bind_front(&Impl::add_addresses, this))),
-        gateway(spawn_gateway_actor(system, node.runtime(), options, gauges, parts.gateway,
-                                    parts.log, &pacer, scheduler)),
         password_workers(spawn_worker_pool(system, options, gauges,
                                            {.name = "password workers",
                                             .workers = options.password_workers,
@@ -144,14 +141,14 @@ struct Node::Impl {
     gauges.update_dates = std::bind_front(&Impl::resume_dates, this);
     gauges.check_uses = std::bind_front(&Impl::settle_uses, this);
     gauges.delivery.log = &remote_log;
-    node.outside(gateway);
+    node.outside(scheduler);
   }
 
   // The shop's own actors, in the order in which to stop them.
   std::vector<caf::actor> actors() const {
-    std::vector<caf::actor> all{
-        gateway,      scheduler,          passwords, password_workers, reservations.actor(),
-        tail.actor(), mail_limits.actor()};
+    std::vector<caf::actor> all{scheduler,        passwords,
+                                password_workers, reservations.actor(),
+                                tail.actor(),     mail_limits.actor()};
     if (declines.actor()) all.push_back(declines.actor());
     return readers.actors_after(std::move(all));
   }
@@ -203,7 +200,6 @@ struct Node::Impl {
   GatewayPacer pacer;
   RuntimeNode node;
   caf::actor scheduler;
-  caf::actor gateway;
   caf::actor password_workers;  // behind the next one
   caf::actor passwords;
   ListReaders readers;

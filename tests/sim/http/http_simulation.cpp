@@ -36,12 +36,6 @@ GatewayMoods without_messages(GatewayMoods moods) {
   return moods;
 }
 
-// No key is forgotten before its payment has ended: what comes then is the operator's, likewise.
-MarketOptions with_lasting_keys(MarketOptions options) {
-  options.gateway_key_life_ms = MarketOptions{}.gateway_key_life_ms;
-  return options;
-}
-
 class HttpSimulation {
  public:
   explicit HttpSimulation(const HttpPlan& plan)
@@ -51,14 +45,12 @@ class HttpSimulation {
         world_(trace_, describe),
         oracle_(findings_),
         weather_(draw_weather(dice_)),
-        options_(with_lasting_keys(draw_options(dice_))),
-        gateway_(oracle_, trace_, dice_, without_messages(weather_.gateway),
-                 [this] { return world_.steady_ms(); }),
+        options_(draw_options(dice_)),
+        gateway_(oracle_, trace_, dice_, without_messages(weather_.gateway)),
         clients_(oracle_, trace_, dice_, world_.clock(), plan.mutation),
         ending_(oracle_, ShardMap{options_.shard_count}),
         mutant_(plan.actor_mutation, oracle_, world_.clock(), [this] { return journal_.get(); }) {
     oracle_.let_the_node_draw_ids();
-    gateway_.know_after(options_.look_up_lag_ms / 2);
     if (plan.actor_mutation != 0)
       world_.tap([this](const caf::actor& receiver, caf::mailbox_element& message) {
         mutant_.tap(receiver, message);

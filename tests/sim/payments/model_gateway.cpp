@@ -19,11 +19,6 @@ std::int64_t ModelGateway::Entry::kept() const {
   return sum;
 }
 
-RefundOutcome ModelGateway::refund(const Order::GiveBack& refund) {
-  refunded_charges.push_back(refund.charge);
-  return RefundDone{};
-}
-
 GatewayReply ModelGateway::perform(const Order::GatewayCall& call) {
   ++calls;
   if (!admits(call.endpoint)) {

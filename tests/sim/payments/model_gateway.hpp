@@ -37,13 +37,9 @@ class ModelGateway : public PaymentGateway {
 
   explicit ModelGateway(test::Dice& dice) : dice_(dice) {}
 
-  ChargeOutcome charge(const Order::ChargeCard&) override { return on_charge; }
-  LookUpOutcome look_up(const Order::ChargeCard&) override { return on_look_up; }
-  RefundOutcome refund(const Order::GiveBack& refund) override;
   AmountLimits limits() const override { return {}; }
   PaymentMode mode() const override { return current_mode; }
   GatewayRates rates() const override { return rate_limits; }
-  bool uses_intent(std::string_view token) const override { return !token.starts_with("tok_"); }
   GatewayReply perform(const Order::GatewayCall& call) override;
 
   // What a browser with the client secret can do, even after a failed challenge.
@@ -58,8 +54,6 @@ class ModelGateway : public PaymentGateway {
   GatewayRates rate_limits;
   std::function<DurationMs()> steady_ms;  // required with rate limits
   std::size_t faults_one_in = 0;          // 0: none
-  ChargeOutcome on_charge = Unknown{"500"};
-  LookUpOutcome on_look_up = NothingKnown{};
   // Replaces a call; `execute` performs the real one.
   using Execute = std::function<GatewayReply(const Order::GatewayCall&)>;
   std::function<GatewayReply(Order::GatewayCall, const Execute& execute)> intercept;
@@ -68,7 +62,6 @@ class ModelGateway : public PaymentGateway {
   std::map<PaymentId, Entry> ledger;
   std::vector<Webhook> webhooks;  // not delivered yet
   std::vector<PaymentId> confirmed;
-  std::vector<std::string> refunded_charges;  // through the charges API
   std::size_t calls = 0;
   std::size_t throttled = 0;
 

@@ -411,41 +411,46 @@ TEST_CASE_FIXTURE(Shop, "a payment never reaches a gateway of another mode") {
   CHECK(gateway.calls == 2);
 }
 
-TEST_CASE_FIXTURE(Shop, "a charge that is completed days after its 500 is refunded") {
+TEST_CASE_FIXTURE(Shop, "a stored charge that is completed days after its 500 is refunded") {
+  IntentReport found;
+  std::vector<std::string> refunded;
+  gateway.intercept = [&](const Call& call, const auto&) -> GatewayReply {
+    if (call.endpoint == GatewayEndpoint::charges) return found;
+    if (call.endpoint == GatewayEndpoint::list_refunds) return RefundsReport{};
+    refunded.push_back(call.payment.detail);
+    return RefundsReport{{{"re_1", call.refund, Refund::Status::succeeded, call.amount}}};
+  };
   open();
-  REQUIRE_FALSE(pay("tok_visa"));
+  const Order::Command start =
+      Order::StartPayment{market().ids.new_payment_id(at.order.slot()), the_buyer, "tok_visa"};
+  REQUIRE(await(market().orders.ask(at.order, start, {deadline(), {}})));
   pass(10'000);
   pass(48 * hour_ms, hour_ms);
   REQUIRE(order().payments[0].status == Order::PaymentStatus::declined);
   restart();
-  gateway.on_look_up = Order::Captured{"ch_late"};
+  found = {{}, IntentReport::Status::succeeded, price, {}, "ch_late"};
   pass(26 * hour_ms, hour_ms);
-  CHECK(gateway.refunded_charges == std::vector<std::string>{"ch_late"});
+  CHECK(refunded == std::vector<std::string>{"ch_late"});
+  CHECK(order().payments[0].status == Order::PaymentStatus::refunded);
 }
 
-TEST_CASE_FIXTURE(Shop, "while older nodes remain, only what they can read is written") {
+TEST_CASE_FIXTURE(Shop, "no payment starts while a node cannot read its intent") {
   const BeforeUpgrade older;
   cluster_version = 11;
-  gateway.on_charge = Order::Captured{"ch_1"};
   open();
-  CHECK(fails_with(pay("pm_visa"), Failure::unavailable));
-  REQUIRE(pay("card_token"));
-  CHECK(fails_with(refund(the_seller), Failure::unavailable));
-  CHECK(encode_state(order()).front() == 2);
+  for (const char* token : {"pm_visa", "tok_visa"})
+    CHECK(fails_with(pay(token), Failure::unavailable));
+  CHECK(order().payments.empty());
 }
 
 TEST_CASE("buyers who paid in time are served in order, long after their deadline") {
   Shop shop;
-  std::string token = "pm_visa";
-  SUBCASE("intents") {}
-  SUBCASE("charges") { token = "tok_visa"; }
-  shop.gateway.on_charge = Order::Captured{"ch_1"};
   shop.gateway.rate_limits = {3, 100};
   shop.open();
   std::vector<PaymentId> started;
   for (int i = 0; i < 40; ++i) {
     if (i > 0) shop.place_order(shop.list_ticket(price));
-    shop.new_payment(token).start([](const auto&) {});
+    shop.new_payment("pm_visa").start([](const auto&) {});
     started.push_back(shop.at.payment);
     shop.pass(1, 1);
   }
@@ -453,7 +458,7 @@ TEST_CASE("buyers who paid in time are served in order, long after their deadlin
   REQUIRE(shop.order().status == Order::Status::awaiting_payment);
   shop.pass(6'000);
   for (const OrderRow& row : shop.orders()) CHECK(row.state.status == Order::Status::complete);
-  if (token == "pm_visa") CHECK((shop.gateway.confirmed == started));
+  CHECK((shop.gateway.confirmed == started));
 }
 
 }  // namespace scenarios_test

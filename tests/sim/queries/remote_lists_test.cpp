@@ -74,7 +74,8 @@ struct QueriedShop : ShopCluster {
           await(reserve_ticket(entry(), tickets[i], the_buyer, 3'600'000, {{}, deadline()}));
       last = {made.value().order, entry().ids.new_payment_id(tickets[i].slot())};
       const bool settles = i % 2 == 1;
-      const Order::StartPayment payment{last.payment, the_buyer, settles ? "pm_visa" : "tok_visa"};
+      const Order::StartPayment payment{last.payment, the_buyer,
+                                        settles ? "pm_visa" : "pm_processing"};
       entry().orders.pay(last.order, payment, {deadline(), {}}).start([](const auto&) {});
       TokenId token;
       token.bytes.fill(static_cast<std::uint8_t>(i * 31));

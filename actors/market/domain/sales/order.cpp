@@ -52,8 +52,11 @@ Order::Decision begin_payment(const Order::State& order, const Order::StartPayme
   const bool is_by_basket = start.books && start.books->basket;
   if (!is_by_basket && (order.is_free() || (start.books && start.books->counter)))
     return accept(paid_without_gateway(order.buyer, start, now));
-  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,
-                                       start.books}});
+  // A node of release 0.5.0 may still ask for a charge, which nobody would make.
+  PaymentTerms terms = start.terms;
+  if (!is_by_basket && terms.mode != PaymentMode::unrecorded) terms.uses_intent = true;
+  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now,
+                                       std::move(terms), start.books}});
 }
 
 Order::Decision handle(const Order::State& order, const Order::StartPayment& start, TimeMs now) {
@@ -296,37 +299,9 @@ Order::Decision remind_or_expire(const Order::State& order, TimeMs now) {
   return accept({Order::BuyerReminded{order.buyer}});
 }
 
-Order::ChargeCard charge_again(const Order::State& order, const Order::Payment& payment) {
-  return {payment.id, order.total(),     payment.token, payment.at, /*again=*/true,
-          {},         order.ticket.title};
-}
-
-Order::Decision charge_card(const Order::State& order) {
-  if (order.status != Status::awaiting_payment || payment_in_flight(order).terms.uses_intent ||
-      payment_in_flight(order).basket())
-    return accept({});
-  return accept({}, {charge_again(order, payment_in_flight(order))});
-}
-
-Order::Decision look_up(const Order::State& order) {
-  std::vector<Order::Effect> effects;
-  for (const auto& payment : order.payments)
-    if (payment.is_in_doubt(ReminderName::look_up) && !payment.terms.uses_intent)
-      effects.emplace_back(Order::LookUp{charge_again(order, payment)});
-  return accept({}, std::move(effects));
-}
-
 Order::Decision tell_ticket(const Order::State& order) {
   if (!order.has_ended()) return accept({});
   return accept({}, {Order::outcome_for_ticket(order)});
-}
-
-Order::Decision give_back(const Order::State& order) {
-  std::vector<Order::Effect> effects;
-  for (const auto& payment : order.payments)
-    if (payment.status == PaymentStatus::refund_due && !payment.terms.uses_intent)
-      effects.emplace_back(Order::GiveBack{payment.id, order.total(), payment.detail});
-  return accept({}, std::move(effects));
 }
 
 Order::Decision check_holders(const Order::State& order) {
@@ -344,14 +319,8 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
       return remind_or_expire(order, now);
     case ReminderName::erase_answers:
       return erase_old_answers(order, now);
-    case ReminderName::settle:
-      return charge_card(order);
     case ReminderName::tell_ticket:
       return tell_ticket(order);
-    case ReminderName::refund:
-      return give_back(order);
-    case ReminderName::look_up:
-      return look_up(order);
     case ReminderName::clear:
     case ReminderName::release:
       return accept({}, {Order::AskClearing{order.clearer()}});
@@ -372,13 +341,6 @@ Order::Decision handle(const Order::State& order, const Order::Remind& remind, T
 
 // ---- what an event sets off at once, and its reminder again until the answer is recorded
 
-void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
-  if (e.terms.uses_intent || order.is_free() || (e.books && (e.books->counter || e.books->basket)))
-    return;
-  out.emplace_back(Order::ChargeCard{
-      e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
-}
-
 void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
   out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/true, e.at});
   tell_voucher(order, /*is_used=*/true, out);
@@ -387,14 +349,6 @@ void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
 void set_off(const Order::State& order, const Order::Cancelled& e, Effects& out) {
   out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/false, e.at});
   tell_voucher(order, /*is_used=*/false, out);
-  if (e.reason == Order::Reason::payment_unclear && !payment_in_flight(order).terms.uses_intent)
-    out.emplace_back(Order::LookUp{charge_again(order, payment_in_flight(order))});
-}
-
-void set_off(const Order::State& order, const Order::RefundDue& e, Effects& out) {
-  const Order::Payment* payment = order.find_payment(e.payment);  // null if it was just adopted
-  if (!payment || payment->terms.uses_intent) return;
-  out.emplace_back(Order::GiveBack{e.payment, order.total(), e.charge});
 }
 
 void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects& out) {
@@ -403,8 +357,6 @@ void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects
   if (payment && e.verdict == Order::Verdict::captured && payment->has_open_intent() &&
       !payment->intent.id.empty())
     out.emplace_back(gateway_call(GatewayEndpoint::cancel_intent, order, *payment));
-  if (payment && !payment->terms.uses_intent && e.verdict == Order::Verdict::not_charged)
-    out.emplace_back(Order::LookUp{charge_again(order, *payment)});
 }
 
 void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {

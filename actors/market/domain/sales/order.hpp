@@ -70,26 +70,6 @@ struct Order : OrderSaleMessages,
 
   // ---- effects: set off when the event that calls for them is durable, before anybody is
   // answered; and again by the reminder of that event, until a later one records what came of it.
-  struct ChargeCard {  // idempotency key = the payment's id: asking twice charges once
-    PaymentId payment;
-    Money amount;
-    std::string token;
-    TimeMs started_at = 0;  // a gateway forgets its keys: by this it is known when
-    bool again = false;     // it may have been asked before, and charged
-    OrderId order = {};     // set by the host
-    std::string title = {};
-    bool operator==(const ChargeCard&) const = default;
-  };
-  struct LookUp {  // whether the gateway knows a charge: asks, and charges nothing
-    ChargeCard charge;
-    bool operator==(const LookUp&) const = default;
-  };
-  struct GiveBack {
-    PaymentId payment;
-    Money amount;
-    std::string charge;
-    bool operator==(const GiveBack&) const = default;
-  };
   struct TellTicket {  // Ticket::Release, Sell, Relist or Void
     TicketId ticket;
     bool sold = false;
@@ -144,9 +124,8 @@ struct Order : OrderSaleMessages,
     std::vector<OrderId> nights;
     bool operator==(const DropSeason&) const = default;
   };
-  using Effect =
-      std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats, AskClearing,
-                   CheckHolder, TellVoucher, TellParts, FollowBaskets, DropSeason>;
+  using Effect = std::variant<TellTicket, GatewayCall, TellSeats, AskClearing, CheckHolder,
+                              TellVoucher, TellParts, FollowBaskets, DropSeason>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Then all commands that do not make an order get

@@ -94,9 +94,9 @@ void add_retries(const Order::State& order, TimeMs now, std::vector<Order::Effec
   for (const auto& payment : order.payments) {
     if (payment.is_challenged() && now < payment.intent.hold_until)
       out.emplace_back(gateway_call(GatewayEndpoint::retrieve_intent, order, payment));
-    if (has_refund_in(payment, Refund::Status::pending))
+    if (has_refund_in(payment, Refund::Status::pending) || needs_refund_request(payment))
       out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, order, payment));
-    if (payment.recheck_at != 0 && now >= payment.recheck_at)
+    if (is_undecided_charge(payment) || (payment.recheck_at != 0 && now >= payment.recheck_at))
       out.emplace_back(gateway_call(GatewayEndpoint::charges, order, payment));
   }
 }

@@ -116,6 +116,15 @@ Order::Decision decide_later(const Order::State&, const Order::MoveDeadline&, Ti
 [[nodiscard]] Order::Decision leave_challenge(const Order::State& order, const PaymentId& payment,
                                               TimeMs now);
 void observe_intent(OrderChange& change, const Order::Observe& observed);
+// A stored charge is a payment without an intent, as releases up to 0.5.0 made through Stripe's
+// Charges API. It may be missing from the gateway's search for so long.
+inline constexpr DurationMs charge_search_lag_ms = 3'600'000;
+// A stored charge is only looked for, and never sent again.
+[[nodiscard]] bool is_undecided_charge(const Order::Payment& payment);
+// A stored charge that has to go back has no refund on record, although one may have been sent.
+[[nodiscard]] bool needs_refund_request(const Order::Payment& payment);
+// Call it only when the gateway has just listed the refunds.
+void request_refund_of_charge(OrderChange& change);
 void observe_charge(OrderChange& change, const GatewayReport& report);
 
 // ---- order_refunds.cpp

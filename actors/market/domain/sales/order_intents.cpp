@@ -1,13 +1,18 @@
-// Drives a payment's intent to a final state (O6), and follows up charges that were not found.
+// Drives a payment's intent to a final state (O6), and finishes stored charges.
 #include <algorithm>
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
 namespace {
 
 constexpr DurationMs recheck_interval_ms_min = 1'000;
+
+bool is_stored_charge(const Order::Payment& payment) {
+  return !payment.terms.uses_intent && !payment.counter() && !payment.basket();
+}
 
 void advance_intent(OrderChange& change, Intent::Phase phase, const Order::Refused& refused = {}) {
   const Intent& intent = change.payment().intent;
@@ -111,11 +116,42 @@ void observe_intent(OrderChange& change, const Order::Observe& observed) {
     decline_payment(change, {refusal->reason, refusal->code});
 }
 
+bool is_undecided_charge(const Order::Payment& payment) {
+  return is_stored_charge(payment) &&
+         (payment.is_in_doubt(ReminderName::settle) || payment.is_in_doubt(ReminderName::look_up));
+}
+
+bool needs_refund_request(const Order::Payment& payment) {
+  return is_stored_charge(payment) && payment.status == Order::PaymentStatus::refund_due &&
+         !payment.find_refund(RefundId{payment.id.bytes()}) &&
+         !has_refund_in(payment, Refund::Status::pending);
+}
+
+void request_refund_of_charge(OrderChange& change) {
+  const Order::Payment& payment = change.payment();
+  if (!needs_refund_request(payment)) return;
+  const Money left = refundable(change.order(), payment);
+  if (left == Money{}) return;
+  change.record<Order::RefundChanged>(
+      Refund{.id = RefundId{payment.id.bytes()},
+             .origin = Refund::Origin::automatic,
+             .amount = left,
+             .reverses_transfer = !payment.terms.destination.empty(),
+             .at = change.now()});
+}
+
 void observe_charge(OrderChange& change, const GatewayReport& report) {
   const Order::Payment payment = change.payment();
   const auto* found = std::get_if<IntentReport>(&report);
   if (found && found->status == IntentReport::Status::succeeded)
     return change.run(Order::SettlePayment{payment.id, Order::Captured{found->charge}});
+  if (is_undecided_charge(payment)) {
+    if (const auto* refusal = std::get_if<RefusalReport>(&report))
+      return decline_payment(change, {refusal->reason, refusal->code});
+    if (change.now() - payment.at >= charge_search_lag_ms)
+      change.run(Order::ChargeNotFound{payment.id, charge_search_lag_ms});
+    return;
+  }
   if (payment.recheck_at == 0 || change.now() < payment.recheck_at) return;
   const DurationMs age = change.now() - payment.at;
   const bool is_final =

@@ -674,9 +674,10 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   else if (change.has_events())
     settle_late_money(change, returned_before);
   // A request is repeated only when the list lacks it, because idempotency keys expire.
-  if (observed.endpoint == GatewayEndpoint::list_refunds)
-    for (auto& call : refund_writes(change.order(), change.payment()))
-      if (call.endpoint == GatewayEndpoint::create_refund) change.call(std::move(call));
+  if (observed.endpoint != GatewayEndpoint::list_refunds) return;
+  request_refund_of_charge(change);
+  for (auto& call : refund_writes(change.order(), change.payment()))
+    if (call.endpoint == GatewayEndpoint::create_refund) change.call(std::move(call));
 }
 
 bool Order::Payment::has_dispute_in(Dispute::Status wanted) const {

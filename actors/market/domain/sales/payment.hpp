@@ -35,7 +35,7 @@ constexpr Tender last_of(Tender) { return Tender::transfer; }
 // Fixed when a payment starts, so that a retry sends the same parameters after settings change.
 struct PaymentTerms {
   PaymentMode mode = PaymentMode::unrecorded;
-  bool uses_intent = false;      // otherwise the charges API
+  bool uses_intent = false;      // false only without a gateway, and for a stored charge
   DurationMs challenge_ms = 0;   // the least time that the buyer gets for a challenge
   std::string destination = {};  // the account that the gateway pays at once, if any
   Money fee = {};                // the platform's part of the total, if sellers get payouts
@@ -157,7 +157,7 @@ enum class GatewayEndpoint : std::uint8_t {
   list_refunds = 6,
   list_disputes = 7,
   reverse_transfer = 8,
-  charges = 9,    // the charges API
+  charges = 9,    // looks for a stored charge
   accounts = 10,  // seller onboarding
   reports = 11,   // reconciliation
   note_other_refunds = 12,
