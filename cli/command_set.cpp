@@ -209,7 +209,7 @@ void add_export(CommandSet& all) {
 int run_ledger_export(const LedgerExport& told) {
   if (told.data.empty() && told.node.empty())
     return wrong_usage("specify a data directory or --node URL");
-  if (!is_time_zone(told.time_zone))
+  if (!told.time_zone.empty() && !is_time_zone(told.time_zone))
     return wrong_usage("--time-zone must be an IANA name such as Europe/Berlin");
   return export_ledger(told);
 }
@@ -236,8 +236,10 @@ void add_ledger(CommandSet& all) {
       ->required()
       ->check(CLI::IsMember({"csv", "hledger"}));
   exports->add_flag("--venue", told.is_for_venue,
-                    "Write the books of a shop that sells its own tickets: income, tax and bank");
-  exports->add_option("--time-zone", told.time_zone, "The time zone of the dates (default: UTC)")
+                    "Write income, tax and bank, as is the default with accounts.single_venue");
+  exports
+      ->add_option("--time-zone", told.time_zone,
+                   "The time zone of the dates (default: the shop's)")
       ->option_text("ZONE");
 }
 

@@ -29,8 +29,8 @@ struct LedgerExport {
   std::vector<std::string> data;  // as for export_events
   std::string node;               // instead of `data`
   std::string format;             // csv or hledger
-  bool is_for_venue = false;
-  std::string time_zone = "UTC";
+  bool is_for_venue = false;      // even if the shop is not set up as one
+  std::string time_zone;          // empty: the shop's
 };
 int export_ledger(const LedgerExport& wanted);
 

@@ -3,6 +3,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/stopped_nodes.hpp"
+#include "cli/stored_books.hpp"
 #include "http/views/ledger/ledger_text.hpp"
 #include "service/process/output.hpp"
 
@@ -35,7 +36,7 @@ LedgerText text_for(const LedgerExport& wanted, const Currency& currency) {
           scope_of(wanted), wanted.time_zone};
 }
 
-int from_directories(const LedgerExport& wanted) {
+int from_directories(LedgerExport wanted) {
   const auto nodes = open_stopped_nodes(wanted.data);
   if (!nodes) return 1;
   const auto journals = best_journals(nodes->directories);
@@ -44,6 +45,10 @@ int from_directories(const LedgerExport& wanted) {
   for (ShardNumber shard = 0; shard < shards; ++shard)
     if (!journals[shard]) missing.push_back(shard);
   if (!missing.empty()) return fail_for_missing(missing);
+  const auto books = read_stored_books(journals);
+  if (!books) return fail("the ledger cannot be read; run `usher verify`");
+  wanted.is_for_venue = wanted.is_for_venue || books->is_venue;
+  if (wanted.time_zone.empty()) wanted.time_zone = books->time_zone;
   LedgerText text = text_for(wanted, nodes->currency);
   Output out;
   out.print(text.header());
@@ -84,12 +89,18 @@ std::optional<http::ExportedEntry> entry_in(const nlohmann::json& row) {
   return entry;
 }
 
-int from_node(const LedgerExport& wanted) {
+int from_node(LedgerExport wanted) {
   const std::string& node = wanted.node;
   const auto settings = read_from_node(node, "/api/config");
   if (!settings) return fail(settings.error());
   const auto config = nlohmann::json::parse(settings->body);
   const auto code = config.at("currency").get<std::string>();
+  wanted.is_for_venue = wanted.is_for_venue || config.value("singleVenue", false);
+  if (wanted.time_zone.empty()) {
+    const auto overview = read_from_node(node, "/api/admin/ledger");
+    if (!overview) return fail(overview.error());
+    wanted.time_zone = nlohmann::json::parse(overview->body).value("timeZone", "UTC");
+  }
   LedgerText text = text_for(wanted, {code, config.at("currencyDecimals").get<int>()});
   Output out;
   auto page = read_from_node(

@@ -42,6 +42,7 @@ struct Bookkeeper::Work {
   std::atomic<std::uint64_t> failures_in_row{0};
   std::atomic<std::size_t> refused_payees{0};
   std::atomic<int> catch_ups{0};  // that have succeeded
+  std::atomic<bool> is_venue_noted{false};
   // Only look() uses these three.
   std::optional<Time> took_charge;
   std::optional<Time> round_began;
@@ -69,13 +70,20 @@ struct Bookkeeper::Work {
 
   // Whether all steps succeeded. An order that cannot be opened does not stop the payouts.
   static Task<bool> run_round(std::shared_ptr<Work> work, bool was_restored, bool catches_up) {
+    bool is_done = true;
+    if (!work->is_venue_noted && all_nodes_read_release_0_6()) {
+      const Market& market = work->call.market;
+      const auto noted = co_await attempt(
+          market.ledger.note_venue(market.rules.is_venue, work->call.ask_options()));
+      work->is_venue_noted = is_done = noted.has_value();
+    }
     auto read = co_await attempt(read_ledger_figures(work->call, work->limit, was_restored));
     if (!read) co_return false;
     work->show(*read);
-    bool is_done = true;
     if (catches_up && !work->is_stopped) {
-      is_done = (co_await attempt(catch_up(work->call))).value_or(false);
-      if (is_done) ++work->catch_ups;
+      const bool has_caught_up = (co_await attempt(catch_up(work->call))).value_or(false);
+      if (has_caught_up) ++work->catch_ups;
+      is_done = is_done && has_caught_up;
     }
     const bool opens = read->unopened > 0;
     if (opens && !work->is_stopped) {

@@ -1,7 +1,7 @@
 // The ledger's periodic work, which one node does for the whole cluster. A round reads the figures
 // for the metrics, opens the books of an earlier release, and pays out when that is due. A node's
-// first rounds also send the late notices that belong to no paid order. It writes nothing in a shop
-// that has no such work.
+// first rounds also send the late notices that belong to no paid order, and record whether the shop
+// is a venue. It writes nothing in a shop that has no such work.
 #pragma once
 
 #include <chrono>

@@ -27,8 +27,8 @@ constexpr std::size_t email_length_max = 254;
 
 class CodeReader : FormReader {
  public:
-  CodeReader(const JsonValue& body, const ValidationLimits& limits)
-      : FormReader(body, code::invalid_code), limits_(limits) {}
+  CodeReader(const JsonValue& body, const ValidationLimits& limits, std::string_view zone)
+      : FormReader(body, code::invalid_code), limits_(limits), zone_(zone.empty() ? "UTC" : zone) {}
 
   Validated<CodeForm> read(const Voucher::State* current) && {
     CodeForm form = current ? CodeForm{current->text, current->terms} : CodeForm{};
@@ -112,13 +112,14 @@ class CodeReader : FormReader {
     if (!node) return;
     time.reset();
     if (is_blank(*node)) return;
-    const auto parsed =
-        parse_local_time(node->text, body_.find("timeZone") ? body_.text_of("timeZone") : "UTC");
+    const auto parsed = parse_local_time(
+        node->text, body_.text_of("timeZone").empty() ? zone_ : body_.text_of("timeZone"));
     if (!parsed) return complain(field, parsed.error());
     time = *parsed;
   }
 
   const ValidationLimits& limits_;
+  std::string_view zone_;
 };
 
 void read_block(FormReader& form, const Field& field, std::size_t length_max, std::string& value,
@@ -164,8 +165,8 @@ Contact contact_in(FormReader& form, bool needs_email = false) {
 }  // namespace office_forms
 
 Validated<CodeForm> read_code_form(const JsonValue& body, const Voucher::State* current,
-                                   const ValidationLimits& limits) {
-  return office_forms::CodeReader{body, limits}.read(current);
+                                   const ValidationLimits& limits, std::string_view zone) {
+  return office_forms::CodeReader{body, limits, zone}.read(current);
 }
 
 Validated<std::string> read_typed_code(const JsonValue& body) {
@@ -218,7 +219,7 @@ Validated<Invoicer::Details> read_invoice_details(const JsonValue& body,
   office_forms::read_block(form, {"note", phrase("The note")}, invoice_note_length_max,
                            current.note, false);
   if (body.find("timeZone")) current.time_zone = body.text_of("timeZone");
-  if (!is_time_zone(current.time_zone))
+  if (!current.time_zone.empty() && !is_time_zone(current.time_zone))
     form.complain({"timeZone", phrase("Time zone")},
                   phrase("must be an IANA name such as Europe/Berlin"));
   return form.finish(std::move(current));

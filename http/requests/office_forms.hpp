@@ -29,10 +29,11 @@ struct CodeForm {
   std::string text;  // empty: the shop makes one up
   Voucher::Terms terms;
 };
-// In an edit, absent fields keep their values from `current`.
+// In an edit, absent fields keep their values from `current`. `zone` is for a form that names none.
 [[nodiscard]] Validated<CodeForm> read_code_form(const JsonValue& body,
                                                  const Voucher::State* current,
-                                                 const ValidationLimits& limits);
+                                                 const ValidationLimits& limits,
+                                                 std::string_view zone = {});
 // The field `code`, as a buyer has typed it. Empty if there is none.
 [[nodiscard]] Validated<std::string> read_typed_code(const JsonValue& body);
 

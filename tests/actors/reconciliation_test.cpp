@@ -255,7 +255,8 @@ TEST_CASE_FIXTURE(Sale, "the money that moved must equal the postings to the cen
   CHECK(differences() == "");
 }
 
-TEST_CASE("costs are added up by day, without another shop's, and converted at the last rate") {
+TEST_CASE(
+    "costs are added up by day, apart from another shop's money, and converted at the last rate") {
   constexpr TimeMs day = 86'400'000;
   BalanceHistory history;
   const auto add = [&](const char* charge, TimeMs at, std::int64_t cost, double rate) {
@@ -263,6 +264,7 @@ TEST_CASE("costs are added up by day, without another shop's, and converted at t
     if (!change.charge.empty()) change.account = LedgerAccount::charges;
     change.currency = "eur";
     change.cost = cost;
+    change.net = 1'000 - cost;
     change.rate = rate;
     history.add(change);
   };
@@ -270,9 +272,10 @@ TEST_CASE("costs are added up by day, without another shop's, and converted at t
   add("ch_other", day, 999, 0.5);
   add("", day + 1, 100, 0);
   history.claim("ch_1");
-  CHECK(history.costs_by_day(PaymentMode::live) ==
+  CHECK(history.costs_by_day(PaymentMode::live, "UTC") ==
         std::vector<Treasury::DayCosts>{{PaymentMode::live, 0, Money{100}},
-                                        {PaymentMode::live, day, Money{200}}});
+                                        {PaymentMode::live, day, Money{200}},
+                                        {PaymentMode::live, day, Money{-2}, {}, "foreign"}});
 }
 
 TEST_CASE("a payout must be on both sides, unless it is under way or no longer kept") {

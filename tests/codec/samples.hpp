@@ -204,7 +204,8 @@ inline Samples<Seller> samples(const Seller*) {
 
 inline Samples<Treasury> samples(const Treasury*) {
   return {{"treasury_restore_changed", Treasury::RestoreChanged{sample_time}},
-          {"treasury_costs_changed", Treasury::CostsChanged{sample_costs, sample_entry}}};
+          {"treasury_costs_changed", Treasury::CostsChanged{sample_costs, sample_entry}},
+          {"treasury_venue_set", Treasury::VenueSet{true}}};
 }
 
 inline Samples<RequestKey> samples(const RequestKey*) {
@@ -471,7 +472,8 @@ inline CommandSamples<Seller> command_samples(const Seller*) {
 inline CommandSamples<Treasury> command_samples(const Treasury*) {
   return {{"treasury_open", Treasury::Open{2'000, 1'000}},
           {"treasury_finish_restore", Treasury::FinishRestore{}},
-          {"treasury_record_costs", Treasury::RecordCosts{sample_costs}}};
+          {"treasury_record_costs", Treasury::RecordCosts{sample_costs}},
+          {"treasury_set_venue", Treasury::SetVenue{true}}};
 }
 
 inline CommandSamples<RequestKey> command_samples(const RequestKey*) {

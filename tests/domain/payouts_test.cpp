@@ -131,4 +131,26 @@ TEST_CASE("the gateway's costs of a day are posted as they grow, and never twice
   CHECK(record(1, 450) == 0);
 }
 
+TEST_CASE("a day's parts and categories do not shorten the days that the treasury keeps") {
+  Treasury::State treasury;
+  const auto record = [&treasury](const Treasury::DayCosts& costs) {
+    const auto events = Treasury::decide(&treasury, Treasury::RecordCosts{costs}, 0).value().events;
+    if (events.empty()) return Balances{};
+    treasury = Treasury::evolve(&treasury, events[0]);
+    return Balances{std::get<Treasury::CostsChanged>(events[0]).entry.postings};
+  };
+  for (TimeMs day = 1; day <= static_cast<TimeMs>(Treasury::days_max); ++day) {
+    const TimeMs start = day * Treasury::day_ms;
+    record({PaymentMode::live, start, {1}});
+    record({PaymentMode::live, start + 1, {2}});
+    record({PaymentMode::live, start, {-3}, {}, std::string{Treasury::foreign}});
+  }
+  CHECK(record({PaymentMode::live, Treasury::day_ms, {5}})[LedgerAccount::gateway_costs] == 4);
+  CHECK(record({PaymentMode::live,
+                Treasury::day_ms,
+                {-5},
+                {},
+                std::string{Treasury::foreign}})[LedgerAccount::foreign_money] == 2);
+}
+
 }  // namespace payouts_test

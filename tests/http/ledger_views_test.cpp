@@ -63,7 +63,7 @@ Json sale_of(const Order::State& order, http::SaleViewer viewer) {
 }  // namespace
 
 TEST_CASE("a statement has the month's postings and the balance at its end") {
-  const auto statements = Json::parse(http::statements_json(months, usd));
+  const auto statements = Json::parse(http::statements_json(months, "UTC", usd));
   CHECK(statements.at("live") == Json::parse(R"([
     {"month": "2027-12", "count": 1, "sales": 100, "fees": 5, "refunds": 0, "disputes": 0,
      "owed": 0, "covered": 0, "boxOffice": 0, "net": 95, "paid": 0,

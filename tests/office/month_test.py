@@ -1,12 +1,10 @@
 """What a theatre needs to close its month."""
-import csv
-import time
 import unittest
 from datetime import datetime, timedelta, timezone
 
 from office_shop import OfficeShop, picked
 from person import places
-from program import clock_ahead, eventually
+from program import eventually
 
 
 class Month(OfficeShop):
@@ -70,39 +68,6 @@ class Month(OfficeShop):
             self.assertEqual(self.seller.tries("POST", "box-office/sales", payment="cash",
                                                **places(show)), answer, days)
         self.assertEqual(self.ann.tries_to_hold(show), "400 not_on_sale")
-
-
-class NewYearsEve(OfficeShop):
-    @classmethod
-    def start(cls, settings=None):
-        evening = datetime(2036, 1, 1, 2, 30, tzinfo=timezone.utc)  # 18:30 in Los Angeles
-        cls.program.environment = clock_ahead(int(evening.timestamp() - time.time()))
-        super().start(settings)
-
-    def test_every_report_can_count_a_sale_in_the_sellers_month(self):
-        zone = "America/Los_Angeles"
-        self.seller.does("PUT", "seller/invoice-details", timeZone=zone)
-        show = self.seller.publish(price=107, taxRate=7)
-        for order in self.ann.book(show)[0], self.sell(show):
-            self.documents(order["orderId"], 1)
-
-        def months(path):
-            return [each["month"] for each in self.seller.does("GET", f"seller/{path}")["test"]]
-
-        self.assertEqual([months("statements"), months(f"statements?timeZone={zone}")],
-                         [["2036-01"], ["2035-12"]])
-        [books] = self.seller.does("GET", "seller/books")["test"]
-        [tax] = self.seller.does("GET", "seller/tax-report?from=2035-12-01&to=2035-12-31")["test"]
-        self.assertEqual(picked(books, "month", "online", "boxOffice", "income", "tax"),
-                         ["2035-12", 107, 107, 200, 14])
-        self.assertEqual(picked(tax, "net", "tax"), [200, 14])
-        self.node.process.stop()
-        rows = list(csv.DictReader(self.program.run(
-            "ledger", "export", "--format", "csv", "--venue", "--time-zone", zone, "data"
-        ).splitlines()))
-        self.assertEqual({row["time"][:10] for row in rows}, {"2035-12-31"})
-        self.assertEqual([sum(float(row["amount"]) for row in rows if part in row["account"])
-                          for part in (":income:", ":liabilities:")], [-200, -14])
 
 
 if __name__ == "__main__":

@@ -54,12 +54,12 @@ using Documents = DocumentsAs<QueryNumber::documents_by_rate, RatedDocument, sum
 // Below cluster version 14, where a document has one rate.
 using PlainDocuments = DocumentsAs<QueryNumber::documents, DocumentSummary, plain_summary_of>;
 
+}  // namespace
+}  // namespace invoice_query
+
 InvoicerId invoicer_of(const UserId& seller) {
   return id_from_hash<InvoicerId>(seller.text, "invoicer");
 }
-
-}  // namespace
-}  // namespace invoice_query
 
 RatedDocument summary_of(const Document& document) {
   return {
@@ -75,16 +75,18 @@ InvoiceService::InvoiceService(RemoteQueries& queries) : queries_(queries) {
 
 Task<Seen<Invoicer>> InvoiceService::ask(UserId seller, Invoicer::Command command,
                                          AskOptions options) const {
-  if (!all_nodes_read_release_0_4() || !all_nodes_read(command))
+  // Below cluster version 15, a node would date the documents of a seller without a zone in UTC.
+  const auto* set = std::get_if<Invoicer::SetDetails>(&command);
+  const bool lacks_zone = set && set->details.time_zone.empty() && !all_nodes_read_release_0_6();
+  if (!all_nodes_read_release_0_4() || !all_nodes_read(command) || lacks_zone)
     return answered<Seen<Invoicer>>(awaits_upgrade());
-  return ask_aggregate<Invoicer>(queries_.door(), invoice_query::invoicer_of(seller),
-                                 std::move(command), options);
+  return ask_aggregate<Invoicer>(queries_.door(), invoicer_of(seller), std::move(command), options);
 }
 
 Task<Seen<Invoicer>> InvoiceService::get(UserId seller, TimeMs deadline) const {
   if (!all_nodes_read_release_0_4())
     return answered<Seen<Invoicer>>(rejected_as(Rejection::not_found));
-  return read_aggregate<Invoicer>(queries_.door(), invoice_query::invoicer_of(seller), deadline);
+  return read_aggregate<Invoicer>(queries_.door(), invoicer_of(seller), deadline);
 }
 
 Task<Seen<Order>> InvoiceService::note(Document document, AskOptions options) const {

@@ -30,6 +30,8 @@ struct RatedDocument {
 };
 [[nodiscard]] RatedDocument summary_of(const Document& document);
 
+[[nodiscard]] InvoicerId invoicer_of(const UserId& seller);
+
 class InvoiceService {
  public:
   explicit InvoiceService(RemoteQueries& queries);

@@ -7,6 +7,7 @@
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/hex.hpp"
@@ -73,6 +74,8 @@ Task<std::size_t> issue_for(Invocation call, UserId seller, std::uint64_t histor
     if (batches == batches_per_turn) co_return issued;
     auto drafts = co_await drafts_for(call, seller);
     if (drafts.empty()) co_return issued;
+    const std::string zone = co_await seller_zone(call, seller);
+    for (Document& draft : drafts) draft.time_zone = zone;
     issued += drafts.size();
     const Invoicer::Command issue = Invoicer::Issue{history, std::move(drafts)};
     const AskOptions options{call.deadline(), invoicer.version};

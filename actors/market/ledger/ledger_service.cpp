@@ -375,6 +375,14 @@ Task<Seen<Treasury>> LedgerService::ask_treasury(Treasury::Command command,
   return ask_aggregate<Treasury>(queries_.door(), the_treasury, std::move(command), options);
 }
 
+Task<> LedgerService::note_venue(bool is_venue, AskOptions options) const {
+  if (is_venue) co_await treasury(options.deadline);
+  const Treasury::Command set = Treasury::SetVenue{is_venue};
+  const auto noted = co_await attempt(ask_treasury(set, options));
+  if (!noted && !is(noted.error(), Rejection::not_found)) co_return tl::unexpected{noted.error()};
+  co_return {};
+}
+
 ShardNumber LedgerService::shard_count() const { return queries_.runtime().journal.shard_count(); }
 
 }  // namespace usher

@@ -49,6 +49,9 @@ class LedgerService {
   Task<Seen<Treasury>> treasury(TimeMs deadline) const;
   Task<Seen<Treasury>> ask_treasury(Treasury::Command command, AskOptions options) const;
 
+  // Records whether the shop is a venue. Only a venue gets a treasury for that.
+  Task<> note_venue(bool is_venue, AskOptions options) const;
+
   [[nodiscard]] ShardNumber shard_count() const;
   [[nodiscard]] PaymentGateway& gateway() const { return gateway_; }
 

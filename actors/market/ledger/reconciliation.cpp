@@ -345,11 +345,12 @@ std::map<UserId, std::vector<ListedPayout>> GatewayLedger::payouts_by_payee() co
   return all;
 }
 
-std::vector<Treasury::DayCosts> GatewayLedger::costs_by_day(const std::set<UserId>& payees) {
+std::vector<Treasury::DayCosts> GatewayLedger::costs_by_day(const std::set<UserId>& payees,
+                                                            const std::string& zone) {
   if (!history_) return {};
   for (const auto& [id, payout] : payouts_)
     if (payees.contains(payout.payee)) history_->claim(id);
-  return history_->costs_by_day(books_of(scope_.mode));
+  return history_->costs_by_day(books_of(scope_.mode), zone);
 }
 
 }  // namespace usher

@@ -63,7 +63,8 @@ class GatewayLedger {
   // Everybody who was paid at the gateway, or whom an order may pay.
   [[nodiscard]] std::map<UserId, std::vector<ListedPayout>> payouts_by_payee() const;
   // `payees` are those of this shop.
-  [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(const std::set<UserId>& payees);
+  [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(const std::set<UserId>& payees,
+                                                             const std::string& zone);
 
   // The intents and charges that name the payment, or that it names.
   [[nodiscard]] Records of_payment(const Order::Payment& payment) const;

@@ -33,9 +33,12 @@ class BalanceHistory {
 
   // Marks a charge or a transfer as this shop's. Others may share the gateway's account.
   void claim(const std::string& id);
-  // The fees of what was claimed, and the fees and payouts of the account itself. A fee in another
-  // currency is converted at its own rate, or else at that of the last conversion before it.
-  [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(PaymentMode mode) const;
+  // Every change that is no posting of a sale or a transfer: the fees of what was claimed, the fees
+  // and payouts of the account itself, foreign money, and each unknown category. An amount in
+  // another currency is converted at its own rate, or else at that of the last conversion before
+  // it.
+  [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(PaymentMode mode,
+                                                             const std::string& zone) const;
 
  private:
   void add_source(const std::string& source, MovedMoney& moved) const;
@@ -45,5 +48,10 @@ class BalanceHistory {
   std::map<std::string, std::set<std::string>> sources_by_charge_;
   std::set<std::string> claimed_sources_;
 };
+
+// The records that make `posted` agree with `found`. Money that has moved to another record of its
+// UTC day, as after a change of the zone, is taken off the old one.
+[[nodiscard]] std::vector<Treasury::DayCosts> costs_to_record(
+    const std::vector<Treasury::DayCosts>& posted, const std::vector<Treasury::DayCosts>& found);
 
 }  // namespace usher

@@ -10,6 +10,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/position.hpp"
+#include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/reconciliation_payouts.hpp"
 #include "actors/market/ledger/reconciliation_restore.hpp"
@@ -332,9 +333,16 @@ class Run {
       if (report->is_known) known.insert(each.first);
       append(status_.differences, report->differences);
     }
-    for (Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
+    if (!ledger_->history()) return {};
+    // A node below cluster version 15 would record a whole UTC day again, beside its parts.
+    Step<std::string> zone{"UTC"};
+    if (all_nodes_read_release_0_6())
+      zone = await_task<std::string>("read the shop's time zone",
+                                     [&] { return seller_zone(call(), {}); });
+    if (!zone) return tl::unexpected{zone.error()};
+    for (auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
       if (!all_nodes_read_release_0_5()) costs.paid_out.reset();
-      if (std::ranges::contains(posted_costs_, costs)) continue;
+      if (costs.category && !all_nodes_read_release_0_6()) continue;
       if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
     }
     return {};

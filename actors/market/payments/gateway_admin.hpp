@@ -124,6 +124,9 @@ struct BalanceChange {
   std::int64_t cost = 0;      // the gateway's fee, in the smallest unit of that currency
   double rate = 0;            // so many of these units make one of the shop's; 0: it does not say
   std::int64_t paid_out = 0;  // to the shop's bank, in the units of `cost`; negative for a top-up
+  std::int64_t net = 0;       // the whole change, in the units of `cost`
+  // The gateway's name for a change that is no payment, refund, dispute, transfer, fee or payout.
+  std::string unknown_category = {};
 };
 
 struct BalancePage {

@@ -1,7 +1,10 @@
 #include "actors/market/payments/stripe_balance.hpp"
 
+#include <algorithm>
 #include <cstdlib>
+#include <initializer_list>
 
+#include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 
 namespace usher::stripe {
@@ -57,6 +60,29 @@ double rate_of_change(const Json& object, const Currency& currency) {
              : 0;
 }
 
+// https://docs.stripe.com/reports/reporting-categories
+void classify_change(BalanceChange& change, std::int64_t moved, const std::string& category) {
+  const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::contains(names, category);
+  };
+  const bool is_of_a_sale =
+      is_one_of({"", "charge", "charge_failure", "partial_capture_reversal", "refund",
+                 "refund_failure", "dispute", "dispute_reversal", "transfer", "transfer_reversal",
+                 "platform_earning", "platform_earning_refund"});
+  // The refund of an application fee can have the category of Stripe's own fees.
+  const bool returns_our_fee =
+      category == "fee" && change.account == LedgerAccount::transfers && !change.transfer;
+  if (change.account && (is_of_a_sale || returns_our_fee)) return;
+  change.account.reset();
+  if (is_one_of({"fee", "tax", "network_cost", "contribution"}))
+    change.cost -= moved;
+  else if (is_one_of({"payout", "payout_reversal", "topup", "topup_reversal"}))
+    change.paid_out = -moved;
+  else
+    change.unknown_category =
+        category.empty() || category == Treasury::foreign ? "unknown" : category;
+}
+
 }  // namespace
 
 Parsed<BalanceChange> parse_balance_change(const Json& object, const Currency& currency) {
@@ -66,8 +92,12 @@ Parsed<BalanceChange> parse_balance_change(const Json& object, const Currency& c
   const auto moved = integer_at(object, "amount");
   const auto fee = integer_at(object, "fee");
   const auto at = time_at(object, "created");
+  constexpr std::int64_t size_max = std::int64_t{1} << 60;  // so that sums cannot overflow
+  const auto is_amount = [](std::optional<std::int64_t> value) {
+    return value && *value > -size_max && *value < size_max;
+  };
   if (text_at(object, "object") != "balance_transaction" || change.id.empty() ||
-      change.currency.empty() || !moved || !fee || !at)
+      change.currency.empty() || !is_amount(moved) || !is_amount(fee) || !at)
     return tl::unexpected{Anomaly{"the gateway's object \"" + shown(text_at(object, "id")) +
                                   "\" is not a valid balance transaction"}};
   const Json& source = at_path(object, {"source"});
@@ -76,11 +106,8 @@ Parsed<BalanceChange> parse_balance_change(const Json& object, const Currency& c
   change.amount = amount_of_change(change, *moved, source, currency);
   change.rate = rate_of_change(object, currency);
   change.cost = *fee;
-  const auto category = text_at(object, "reporting_category");
-  if (category == "fee" && !change.account) change.cost -= *moved;
-  if (category == "payout" || category == "payout_reversal" || category == "topup" ||
-      category == "topup_reversal")
-    change.paid_out = -*moved;
+  change.net = *moved - *fee;
+  classify_change(change, *moved, id_at(object, "reporting_category"));
   return change;
 }
 

@@ -84,6 +84,10 @@ tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text, std::string
   return in_ms(found.pre);
 }
 
+bool has_utc_offset(std::string_view text) {
+  return local_times::parse_as_utc(std::string{text}, "%Ez").has_value();
+}
+
 std::string local_time_text(TimeMs time, std::string_view zone) {
   const auto rules = local_times::find_zone(zone);
   if (!rules) return offset_time_text(time, zone);

@@ -17,7 +17,8 @@ namespace usher {
 // the zone skips or repeats is an error. The error follows the name of the field.
 [[nodiscard]] tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text,
                                                             std::string_view zone);
-// The inverse. It adds seconds and the offset only where they are needed.
+[[nodiscard]] bool has_utc_offset(std::string_view text);
+// The inverse of parse_local_time(). It adds seconds and the offset only where they are needed.
 [[nodiscard]] std::string local_time_text(TimeMs time, std::string_view zone);
 // "2027-06-14T19:30:00+02:00"
 [[nodiscard]] std::string offset_time_text(TimeMs time, std::string_view zone);

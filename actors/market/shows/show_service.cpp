@@ -33,10 +33,12 @@ RowQuery rows_in(View view, std::string prefix, Direction direction = Direction:
 // Of a show that begins no later than `wanted.to`.
 bool is_in_period(const ShowSearch& wanted, const Show::Details& show) {
   const TimeMs last = show.lasts_days() ? show.ends_at.value() - 1 : show.starts_at;
-  return last >= wanted.from &&
-         (wanted.from_date.empty() || local_date_text(last, show.time_zone) >= wanted.from_date) &&
-         (wanted.to_date.empty() ||
-          local_date_text(show.starts_at, show.time_zone) <= wanted.to_date);
+  const auto compared = [&](TimeMs time, const std::string& bound) {
+    return bound.empty() ? 0
+                         : offset_time_text(time, show.time_zone).compare(0, bound.size(), bound);
+  };
+  return last >= wanted.from && compared(last, wanted.from_date) >= 0 &&
+         compared(show.starts_at, wanted.to_date) <= 0;
 }
 
 std::string key_before(TimeMs start) { return ByteWriter{}.sorted_i64(start).take(); }

@@ -29,7 +29,7 @@ struct ShowSearch {
 
   std::string text;  // words of the title, venue, address or description
   // Bounds of the start, inclusive. A show that lasts days is also found if it has not ended by
-  // `from`. The dates are "2027-06-14" at the venue, or empty.
+  // `from`. The dates are "2027-06-14" or "2027-06-14T19:30" at the venue, or empty.
   TimeMs from = 0;
   TimeMs to = std::numeric_limits<TimeMs>::max();
   std::string from_date;

@@ -19,8 +19,13 @@ enum class FormOf { show, date, copy, production };
 
 class ShowFormReader : FormReader {
  public:
-  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind, TimeMs now)
-      : FormReader(body, code::invalid_show), limits_(limits), kind_(kind), now_(now) {}
+  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind, TimeMs now,
+                 std::string_view zone)
+      : FormReader(body, code::invalid_show),
+        limits_(limits),
+        kind_(kind),
+        now_(now),
+        zone_(zone) {}
 
   Validated<ShowForm> read(ShowForm form) && {
     Show::Details& show = form.details;
@@ -120,6 +125,7 @@ class ShowFormReader : FormReader {
 
   bool read_time_zone(Show::Details& show) {
     if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
+    if (show.time_zone.empty()) show.time_zone = zone_;
     if (is_time_zone(show.time_zone)) return true;
     complain({"timeZone", phrase("Time zone")},
              phrase("must be an IANA name such as Europe/Berlin"));
@@ -284,8 +290,9 @@ class ShowFormReader : FormReader {
 };
 
 Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,
-                              const ValidationLimits& limits, FormOf kind, TimeMs now = 0) {
-  return ShowFormReader{body, limits, kind, now}.read(
+                              const ValidationLimits& limits, FormOf kind, TimeMs now = 0,
+                              std::string_view zone = {}) {
+  return ShowFormReader{body, limits, kind, now, zone}.read(
       current ? ShowForm{current->details, current->categories} : ShowForm{});
 }
 
@@ -316,9 +323,10 @@ Show::Edit ShowForm::edit_by(const UserId& seller) const {
 }
 
 Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
-                                   const ValidationLimits& limits, TimeMs now) {
+                                   const ValidationLimits& limits, TimeMs now,
+                                   std::string_view zone) {
   const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
-  return read_form(body, current, limits, kind, now);
+  return read_form(body, current, limits, kind, now, zone);
 }
 
 Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
@@ -331,8 +339,9 @@ Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& sou
 }
 
 Validated<ShowForm> read_production_form(const JsonValue& body, const Show::State* model,
-                                         const ValidationLimits& limits, TimeMs now) {
-  auto form = read_form(body, model, limits, FormOf::production);
+                                         const ValidationLimits& limits, TimeMs now,
+                                         std::string_view zone) {
+  auto form = read_form(body, model, limits, FormOf::production, 0, zone);
   if (!form || model) return form;
   auto dates = read_dates(body, form->details, now);
   if (!dates) return tl::unexpected{std::move(dates.error())};

@@ -30,16 +30,19 @@ struct ShowForm {
 [[nodiscard]] PriceGrid price_grid(const ValidationLimits& limits);
 
 // In an edit, absent fields keep their values from `current`, and times keep their local reading.
-// Times of the sale that are after `now` move with the start.
+// Times of the sale that are after `now` move with the start. `zone` is for a new show whose form
+// names none.
 [[nodiscard]] Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
-                                                 const ValidationLimits& limits, TimeMs now = 0);
+                                                 const ValidationLimits& limits, TimeMs now = 0,
+                                                 std::string_view zone = {});
 // As an edit of `source` that needs a new start. The sale's times move with it.
 [[nodiscard]] Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
                                                  const ValidationLimits& limits);
 // Its times are minutes before or after each date's start. Only a new one has `dates`.
 [[nodiscard]] Validated<ShowForm> read_production_form(const JsonValue& body,
                                                        const Show::State* model,
-                                                       const ValidationLimits& limits, TimeMs now);
+                                                       const ValidationLimits& limits, TimeMs now,
+                                                       std::string_view zone = {});
 // The field `dates`, for a production with these details.
 [[nodiscard]] Validated<std::vector<TimeMs>> read_dates(const JsonValue& body,
                                                         const Show::Details& model, TimeMs now);

@@ -5,6 +5,7 @@
 #include "http/requests/office_forms.hpp"
 #include "http/routes/codes/typed_code.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
@@ -80,11 +81,20 @@ RouteTask<> refuse_scope(Context& context, UserId seller, const Voucher::Terms& 
   co_return {};
 }
 
+// A form without times needs no zone, so a code can be switched off while other shards are down.
+RouteTask<CodeForm> code_in(Context& context, const JsonValue& body, UserId seller,
+                            const Voucher::State* current) {
+  std::string zone;
+  if (!body.text_of("validFrom").empty() || !body.text_of("validUntil").empty())
+    zone = co_await time_zone_of_form(context, body, std::move(seller));
+  co_return co_await read_code_form(body, current, context.options.validation, zone);
+}
+
 // POST /api/codes {code?, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
 // A repeat finds its code, and a code that was edited since is answered with 409.
 Reply post_code(Context& context, const Request& request, const JsonValue& body,
                 const UserId& seller) {
-  auto form = co_await read_code_form(body, nullptr, context.options.validation);
+  auto form = co_await code_in(context, body, seller, nullptr);
   co_await refuse_scope(context, seller, form.terms);
   const auto claimed = co_await attempt_of(context, request);
   if (form.text.empty()) form.text = made_up_code(claimed.secret);
@@ -124,7 +134,7 @@ Reply get_code(Context& context, const Request&, const VoucherRow& row) {
 
 // PUT /api/codes/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
 Reply put_code(Context& context, const Request&, const JsonValue& body, const VoucherRow& row) {
-  const auto form = co_await read_code_form(body, &row.state, context.options.validation);
+  const auto form = co_await code_in(context, body, row.state.seller, &row.state);
   const auto in_scope = co_await attempt(refuse_scope(context, row.state.seller, form.terms));
   if (!in_scope && form.terms.is_active)
     co_return in_scope.error();  // any code can be switched off

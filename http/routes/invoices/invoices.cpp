@@ -3,6 +3,7 @@
 #include <functional>
 
 #include "actors/market/invoices/printed_document.hpp"
+#include "actors/market/invoices/seller_zone.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
@@ -30,8 +31,9 @@ constexpr std::size_t report_page_rows = 2'000;
 Reply get_details(Context& context, const Request&, const UserId& seller) {
   const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
-  co_return private_json(200,
-                         invoice_details_json(known ? known->state->details : Invoicer::Details{}));
+  const auto zone = co_await find_seller_zone(context.call_by({}), seller);
+  co_return private_json(
+      200, invoice_details_json(known ? known->state->details : Invoicer::Details{}, zone));
 }
 
 // PUT /api/seller/invoice-details  ->  200 | 400 | 401 | 403 | 412 | 503
@@ -42,7 +44,8 @@ Reply put_details(Context& context, const Request&, const JsonValue& body, const
   const auto details = co_await read_invoice_details(body, current);
   const Invoicer::Command set = Invoicer::SetDetails{details};
   const auto saved = co_await context.market.invoices.ask(seller, set, context.ask_options());
-  co_return private_json(200, invoice_details_json(saved.state->details));
+  const auto zone = co_await find_seller_zone(context.call_by({}), seller);
+  co_return private_json(200, invoice_details_json(saved.state->details, zone));
 }
 
 // GET /api/seller/bank-account  ->  200 | 401 | 403 | 503

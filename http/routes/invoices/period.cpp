@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/listing.hpp"
@@ -40,17 +40,27 @@ Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::st
 }  // namespace report_period
 
 RouteTask<std::string> time_zone_for(Context& context, const Request& request, UserId seller) {
-  std::string zone{request.query_param("timeZone").value_or("")};
-  if (zone.empty()) {
-    const auto invoicer = co_await attempt(context.market.invoices.get(seller, context.deadline()));
-    if (!invoicer && !is(invoicer.error(), Rejection::not_found))
-      co_return tl::unexpected{problem(invoicer.error())};
-    zone = invoicer ? invoicer->state->details.time_zone : "UTC";
-  }
+  const std::string zone{request.query_param("timeZone").value_or("")};
+  if (zone.empty()) co_return co_await seller_zone(context.call_by({}), std::move(seller));
   if (is_time_zone(zone)) co_return zone;
   co_return tl::unexpected{
       field_error(code::invalid_parameter,
                   phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone")};
+}
+
+RouteTask<std::string> time_zone_of_filter(Context& context, const Request& request,
+                                           UserId seller) {
+  for (const std::string_view name : {"from", "to", "timeZone"})
+    if (!request.query_param(name).value_or("").empty())
+      co_return co_await time_zone_for(context, request, std::move(seller));
+  co_return std::string{"UTC"};
+}
+
+RouteTask<std::string> time_zone_of_form(Context& context, const JsonValue& body, UserId seller) {
+  std::string zone{body.text_of("timeZone")};
+  if (!zone.empty()) co_return zone;
+  const auto found = co_await find_seller_zone(context.call_by({}), std::move(seller));
+  co_return found.value_or("");
 }
 
 RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action) {

@@ -7,6 +7,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/ledger/overview.hpp"
 #include "http/routes/paging.hpp"
 #include "http/views/problem.hpp"
@@ -21,10 +22,12 @@ constexpr std::size_t page_entries = 1'000;
 constexpr int page_parts_max = 64;
 constexpr std::uint64_t page_records = 16'384;  // most records of the journal have no entry
 
-// GET /api/admin/ledger  ->  200 | 401 | 503
-Reply get_ledger(Context& context, const Request&) {
+// GET /api/admin/ledger?timeZone  ->  200 | 400 | 401 | 503
+Reply get_ledger(Context& context, const Request& request) {
+  const UserId whole_shop;
+  const std::string zone = co_await time_zone_for(context, request, whole_shop);
   const auto overview = co_await read_overview(context.call_by(Principal::the_operator()),
-                                               /*was_restored=*/context.history() != 0);
+                                               /*was_restored=*/context.history() != 0, zone);
   co_return private_json(200, overview_json(overview, context.options.currency()));
 }
 
@@ -74,7 +77,8 @@ Reply list_entries(Context& context, const Request& request) {
   const auto first = parse_entry_place(wanted.after.value_or(EntryPlace{}.text()));
   if (!first || first->shard >= ledger.shard_count()) co_return unknown_cursor();
 
-  const auto books = venue == "true" ? LedgerScope::venue : LedgerScope::ledger;
+  const bool is_for_venue = venue.empty() ? context.market.rules.is_venue : venue == "true";
+  const auto books = is_for_venue ? LedgerScope::venue : LedgerScope::ledger;
   EntryPlace place = *first;
   std::string body;
   JsonWriter json{body};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/payment_service.hpp"
@@ -26,7 +27,7 @@ Task<bool> visit_money_list(Invocation call, MoneyList list,
   co_return false;
 }
 
-Task<LedgerOverview> read_overview(Invocation call, bool was_restored) {
+Task<LedgerOverview> read_overview(Invocation call, bool was_restored, std::string zone) {
   const LedgerService& ledger = call.market.ledger;
   LedgerOverview overview{books_of(ledger.gateway().mode())};
   // This comes first, because it records the time of the restore. The sandbox keeps no records, so
@@ -45,7 +46,15 @@ Task<LedgerOverview> read_overview(Invocation call, bool was_restored) {
   }
 
   const std::optional<UserId> whole_shop;
-  overview.months = co_await ledger.months_of(whole_shop);
+  if (zone.empty() || !all_nodes_read_release_0_5()) {
+    overview.months = co_await ledger.months_of(whole_shop);
+  } else {
+    overview.months = co_await ledger.local_months_of(whole_shop, zone);
+    overview.time_zone = std::move(zone);
+    for (MonthTotals& month : overview.months)
+      std::erase_if(month.other,
+                    [](const Posting& each) { return is_only_for_venue(each.account); });
+  }
 
   const auto unopened = co_await ledger.unopened_orders(surveyed_orders_max);
   overview.unopened_orders = std::min(unopened.size(), surveyed_orders_max);

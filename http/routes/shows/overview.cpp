@@ -9,6 +9,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -27,22 +28,13 @@ static_assert(recent_days < ShowSales::recent_days_kept);
 constexpr std::array<std::string_view, 4> date_filter_names{"productionId", "from", "waitingRoom",
                                                             "timeZone"};
 
-Validated<std::string> zone_in(const Request& request) {
-  const std::string zone{request.query_param("timeZone").value_or("")};
-  if (zone.empty() || is_time_zone(zone)) return zone.empty() ? "UTC" : zone;
-  return tl::unexpected{Complaints{
-      complaint_of(code::invalid_parameter,
-                   phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone")}};
-}
-
-Validated<DateFilter> read_date_filter(const Request& request, const UserId& seller, TimeMs now) {
-  const auto zone = zone_in(request);
-  if (!zone) return tl::unexpected{zone.error()};
+Validated<DateFilter> read_date_filter(const Request& request, const UserId& seller,
+                                       const std::string& zone, TimeMs now) {
   Complaints complaints = unknown_parameters(
       request, {"limit", "after", "productionId", "from", "waitingRoom", "timeZone"});
   const auto production = request.query_param("productionId").value_or("");
   const auto day = request.query_param("from").value_or("");
-  const auto from = start_of_day(day, *zone);
+  const auto from = start_of_day(day, zone);
   DateFilter filter{seller, ProductionId::parse(production), from.value_or(0)};
   const auto waiting_room = request.query_param("waitingRoom");
   if (waiting_room) filter.queues_at = now;
@@ -88,7 +80,8 @@ RouteTask<> write_date(Context& context, JsonWriter& json, ShowRow row, bool wit
 
 // GET /api/seller/dates  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_dates(Context& context, const Request& request, const UserId& seller) {
-  const DateFilter filter = co_await read_date_filter(request, seller, context.market.now());
+  const std::string zone = co_await time_zone_of_filter(context, request, seller);
+  const DateFilter filter = co_await read_date_filter(request, seller, zone, context.market.now());
   const FilteredPaged list{date_filter_names};
   auto paging = co_await list(context, request, seller);
   paging.wanted.limit = std::min(paging.wanted.limit, dates_per_page_max);
@@ -108,7 +101,7 @@ Reply list_dates(Context& context, const Request& request, const UserId& seller)
 Reply get_daily_sales(Context& context, const Request& request, const UserId& seller) {
   if (auto unknown = unknown_parameters(request, {"timeZone"}); !unknown.empty())
     co_return problem(std::move(unknown));
-  const std::string zone = co_await zone_in(request);
+  const std::string zone = co_await time_zone_for(context, request, seller);
   const std::string today = local_date_text(context.market.now(), zone);
   std::vector<TimeMs> starts;
   for (int day = 1 - recent_days; day <= 0; ++day)

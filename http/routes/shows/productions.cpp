@@ -11,6 +11,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
@@ -113,8 +114,9 @@ Reply change_and_respond(Context& context, ProductionId id, Production::Command 
 // POST /api/productions {dates, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
 Reply post_production(Context& context, const Request& request, const JsonValue& body,
                       const UserId& seller) {
+  const std::string zone = co_await time_zone_of_form(context, body, seller);
   auto form = co_await read_production_form(body, nullptr, context.options.validation,
-                                            context.market.now());
+                                            context.market.now(), zone);
   co_await refuse_tax_without_invoices(context, seller, form.details);
   const auto claimed = co_await attempt_of(context, request);
   const ProductionId id{aligned_show_id(claimed.id).bytes()};

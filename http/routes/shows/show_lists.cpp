@@ -22,14 +22,16 @@ namespace {
 
 constexpr DurationMs show_day_ms = 24 * 3'600'000;
 
-// A date is the venue's, so the instant is widened by `slack` to cover every zone.
+// A date, or a time without an offset, is the venue's. The instant is then widened by `slack` to
+// cover every zone.
 bool read_start_bound(std::string_view text, DurationMs slack, TimeMs& instant, std::string& date) {
   if (text.empty()) return true;
   const bool is_date = text.size() == std::string_view{"2027-06-14"}.size();
-  if (is_date) date = text;
-  const auto time = parse_local_time(is_date ? date + "T00:00" : std::string{text}, "UTC");
-  if (time) instant = *time + (is_date ? slack : 0);
-  return time.has_value();
+  const auto time = parse_local_time(std::string{text} + (is_date ? "T00:00" : ""), "UTC");
+  if (!time) return false;
+  if (!has_utc_offset(text)) date = is_date ? std::string{text} : local_time_text(*time, "UTC");
+  instant = *time + (date.empty() ? 0 : slack);
+  return true;
 }
 
 // In whole seconds, so that concurrent visitors can share a read.

@@ -10,6 +10,7 @@
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/downloads.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
@@ -43,7 +44,8 @@ Reply respond_with_new(Context& context, const Request& request, ShowId id,
 
 Reply post_show(Context& context, const Request& request, const JsonValue& body,
                 const UserId& seller) {
-  const auto form = co_await read_show_form(body, nullptr, context.options.validation);
+  const std::string zone = co_await time_zone_of_form(context, body, seller);
+  const auto form = co_await read_show_form(body, nullptr, context.options.validation, 0, zone);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Show::Command create = Show::Create{seller, form.details, form.categories};

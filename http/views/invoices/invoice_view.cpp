@@ -46,11 +46,13 @@ void write_document(JsonWriter& json, const RatedDocument& rated, const Currency
   json.end_object();
 }
 
-std::string invoice_details_json(const Invoicer::Details& details) {
+std::string invoice_details_json(const Invoicer::Details& details,
+                                 const std::optional<std::string>& zone) {
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("name", details.party.name).field("address", details.party.address);
     json.field("taxId", details.party.tax_id).field("prefix", details.prefix);
     if (details.party.country) json.field("country", *details.party.country);
+    if (zone) json.field("effectiveTimeZone", *zone);
     json.field("note", details.note).field("timeZone", details.time_zone).end_object();
   });
 }

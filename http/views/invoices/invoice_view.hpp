@@ -12,7 +12,8 @@
 namespace usher::http {
 
 void write_document(JsonWriter& json, const RatedDocument& document, const Currency& currency);
-[[nodiscard]] std::string invoice_details_json(const Invoicer::Details& details);
+[[nodiscard]] std::string invoice_details_json(const Invoicer::Details& details,
+                                               const std::optional<std::string>& zone);
 
 class DocumentsCsv {
  public:

@@ -30,7 +30,11 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account, LedgerS
     case transfers:
     case gateway_fees:
     case bank_payouts:
+    case foreign_money:
+    case other_changes:
       return {"assets:gateway"};
+    case unclassified:
+      return {"assets", &entry.reference};
     case basket_payments:
     case basket_refunds:
       return {"assets:clearing"};
@@ -54,6 +58,7 @@ AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account, LedgerS
     case gift_cards:
       return {"liabilities", &entry.payee};
     case cover:
+    case other_services:
       return {"liabilities"};
     case commission:
       return {"income"};

@@ -49,6 +49,7 @@ void write_result(JsonWriter& json, const Balances& of, const Currency& currency
   write_money(json, "commission", {-of[commission]}, currency);
   write_money(json, "gatewayCosts", {of[gateway_costs]}, currency);
   write_money(json, "result", {-of[commission] - of[gateway_costs]}, currency);
+  write_other_money(json, of, currency);
 }
 
 void write_books(JsonWriter& json, const LedgerOverview& overview, PaymentMode mode,
@@ -206,6 +207,7 @@ std::string overview_json(const LedgerOverview& overview, const Currency& curren
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("currency", currency.code).field("mode", mode_name(overview.mode));
     if (overview.restored_at) json.field("restoredAt", iso_time(*overview.restored_at));
+    json.field("timeZone", overview.time_zone);
     json.field("hasUnopenedBooks", overview.unopened_orders > 0);
     if (!overview.overpaid.empty()) {
       json.key("overpaid").begin_array();

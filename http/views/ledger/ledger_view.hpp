@@ -27,6 +27,7 @@ struct LedgerOverview {
   // In `mode`: what payees were paid for sales that a restore has lost, which no order owes.
   std::map<UserId, Money> overpaid = {};
   std::map<UserId, std::string> gateway_accounts = {};  // of those
+  std::string time_zone = "UTC";                        // of the months
 
   [[nodiscard]] Money overpaid_in(PaymentMode wanted) const;
   void add_debts(const Order::State& order);

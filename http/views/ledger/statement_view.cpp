@@ -83,8 +83,11 @@ void write_books(JsonWriter& json, std::map<std::int64_t, LedgerSums> own,
       closing_of_shop.add(all.postings());
       write_money(json, "gatewayFees", {all[gateway_costs]}, currency);
       write_money(json, "paidToBank", {all[bank]}, currency);
-      write_money(json, "atGateway", {closing_of_shop.at_gateway() + closing_of_shop[bank_payouts]},
-                  currency);
+      write_other_money(json, all, currency);
+      const std::int64_t not_from_sales = closing_of_shop[bank_payouts] +
+                                          closing_of_shop[foreign_money] +
+                                          closing_of_shop[other_changes];
+      write_money(json, "atGateway", {closing_of_shop.at_gateway() + not_from_sales}, currency);
     }
     json.end_object();
   }
@@ -121,6 +124,12 @@ std::string month_text(std::int64_t month) {
   return text.insert(text.size() - 2, 1, '-');
 }
 
+void write_other_money(JsonWriter& json, const Balances& of, const Currency& currency) {
+  using enum LedgerAccount;
+  if (of[foreign_money] != 0) write_money(json, "foreign", {of[foreign_money]}, currency);
+  if (of[other_changes] != 0) write_money(json, "unclassified", {of[other_changes]}, currency);
+}
+
 std::string balance_json(const std::vector<MonthTotals>& months, const Payouts& payouts,
                          const PayoutPolicy& policy, const Currency& currency) {
   LedgerSums live;
@@ -138,9 +147,10 @@ std::string balance_json(const std::vector<MonthTotals>& months, const Payouts& 
   });
 }
 
-std::string statements_json(const std::vector<MonthTotals>& months, const Currency& currency) {
+std::string statements_json(const std::vector<MonthTotals>& months, const std::string& zone,
+                            const Currency& currency) {
   return json_of([&](JsonWriter& json) {
-    json.begin_object().field("currency", currency.code);
+    json.begin_object().field("currency", currency.code).field("timeZone", zone);
     for (const bool is_live : {true, false})
       statement_view::write_statements(json.key(is_live ? "live" : "test"),
                                        statement_view::by_month(months, is_live), currency);

@@ -9,6 +9,7 @@
 
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 
@@ -23,12 +24,15 @@ struct PayoutPolicy {
 // "2027-12", of MonthTotals::month.
 [[nodiscard]] std::string month_text(std::int64_t month);
 
+// The fields for what changed the balance at the gateway and is not the shop's, or not understood.
+void write_other_money(JsonWriter& json, const Balances& of, const Currency& currency);
+
 // `months` are those of one payee, oldest first.
 [[nodiscard]] std::string balance_json(const std::vector<MonthTotals>& months,
                                        const Payouts& payouts, const PayoutPolicy& policy,
                                        const Currency& currency);
 [[nodiscard]] std::string statements_json(const std::vector<MonthTotals>& months,
-                                          const Currency& currency);
+                                          const std::string& zone, const Currency& currency);
 // Both lists have the entries of a venue's books. `shop` adds the gateway's fees and payouts.
 [[nodiscard]] std::string books_json(const std::vector<MonthTotals>& own,
                                      const std::optional<std::vector<MonthTotals>>& shop,

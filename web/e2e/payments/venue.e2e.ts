@@ -266,7 +266,7 @@ test('hledger, the tax report, the cash report and the payouts agree to the cent
     transfer: 642,
   });
   expect([balance.fees, -balance.sum('payout')]).toEqual([749, 24_031]);
-  const journal = await exportJournal(shop.node().url, '--venue');
+  const journal = await exportJournal(shop.node().url);
   const balances = {
     income: -85_000,
     liabilities: -6_120,

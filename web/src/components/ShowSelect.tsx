@@ -7,6 +7,7 @@ import { keys } from '@/lib/keys';
 import { rowsIn, type Schemas, useOwnPages } from '@/lib/office';
 import { useConfig } from '@/lib/session';
 import { wallClock } from '@/lib/venueTime';
+import { useSellerZone } from '@/lib/sellerZone';
 import { localDay, ownZone } from '@/lib/zones';
 import { Field } from './Field';
 import { NextPage } from './Loading';
@@ -44,10 +45,11 @@ export function ShowSelect(props: Props): ReactNode {
 }
 
 function FromDay(props: Props): ReactNode {
-  const today = localDay(new Date(serverNow()), ownZone());
+  const zone = useSellerZone() ?? ownZone();
+  const today = localDay(new Date(serverNow()), zone);
   const [typed, setTyped] = useState<string>();
   const day = typed ?? props.chosen?.startsAt.slice(0, 10) ?? today;
-  const query = new URLSearchParams({ from: /^[1-9]/.test(day) ? day : today, timeZone: props.chosen?.timeZone ?? ownZone(), limit: String(Math.min(menu_shows_max, useConfig().pageLimitMax)) });
+  const query = new URLSearchParams({ from: /^[1-9]/.test(day) ? day : today, timeZone: props.chosen?.timeZone ?? zone, limit: String(Math.min(menu_shows_max, useConfig().pageLimitMax)) });
   const list = useOwnPages<Schemas['SellerDate']>(keys.shows, `/api/seller/dates?${query}`);
   // The former choice ends, so that nobody sells for a day other than the one on the screen.
   const turnTo = (next: string): void => {

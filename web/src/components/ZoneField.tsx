@@ -4,7 +4,7 @@ import { type ReactNode, useId } from 'react';
 import type { Bound } from './bind';
 import { Field } from './Field';
 
-export function ZoneField(props: Bound & { hint: string }): ReactNode {
+export function ZoneField(props: Bound & { hint: string; placeholder?: string }): ReactNode {
   const id = useId();
   return (
     <>

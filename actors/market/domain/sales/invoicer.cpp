@@ -30,7 +30,7 @@ Invoicer::Issued numbered(const Invoicer::State& state, const Invoicer::Issue& i
     document.issued_at = now;
     document.seller = details.party;
     document.note = details.note;
-    document.time_zone = details.time_zone;
+    if (!details.time_zone.empty()) document.time_zone = details.time_zone;
   }
   return issued;
 }

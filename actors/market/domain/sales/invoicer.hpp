@@ -29,7 +29,7 @@ struct Invoicer {
     Party party;
     std::string prefix;     // of every number
     std::string note;       // such as the ground of an exemption
-    std::string time_zone;  // of the dates on documents and in reports
+    std::string time_zone;  // empty: that of the seller's shows, which each draft then names
     bool operator==(const Details&) const = default;
   };
   struct Series {

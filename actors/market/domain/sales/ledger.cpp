@@ -33,7 +33,11 @@ std::string_view name_of(LedgerAccount account) {
                                 "bank_payouts",
                                 "basket_payments",
                                 "basket_refunds",
-                                "gift_cards"};
+                                "gift_cards",
+                                "foreign_money",
+                                "other_services",
+                                "other_changes",
+                                "unclassified"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(LedgerAccount{})));
   return names.at(static_cast<std::size_t>(account) - 1);
 }

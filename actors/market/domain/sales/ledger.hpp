@@ -50,11 +50,19 @@ enum class LedgerAccount : std::uint8_t {
   basket_payments = 26,
   basket_refunds = 27,
   gift_cards = 28,  // what the seller owes their holders
+  // Changes of the balance at the gateway that are no part of a sale, and their counterparts.
+  foreign_money = 29,  // of other services that share the gateway's account
+  other_services = 30,
+  other_changes = 31,  // of a category that Usher does not understand
+  unclassified = 32,
 };
-constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::gift_cards; }
+constexpr LedgerAccount last_of(LedgerAccount) { return LedgerAccount::unclassified; }
 [[nodiscard]] std::string_view name_of(LedgerAccount account);
 [[nodiscard]] constexpr bool is_at_gateway(LedgerAccount account) {
   return account <= LedgerAccount::gateway_fees;
+}
+[[nodiscard]] constexpr bool is_only_for_venue(LedgerAccount account) {
+  return account >= LedgerAccount::sales_tax && account <= LedgerAccount::bank_payouts;
 }
 
 struct Posting {

@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -21,16 +23,31 @@ struct Treasury {
   using Key = TreasuryId;
 
   static constexpr std::size_t days_max = 400;  // the costs of earlier days can no longer change
+  static constexpr std::size_t records_max = 8 * days_max;
+  static constexpr DurationMs day_ms = 86'400'000;
+  // The category of money that belongs to other services on the gateway's account.
+  static constexpr std::string_view foreign = "foreign";
   // What an offline restore records as its time. The nodes of a cluster are restored one by one and
   // must get the same records, so Open sets the real time later.
   static constexpr TimeMs undated = 0;
 
+  // What the gateway has taken in the part of a UTC day that lies within one day of the shop's
+  // zone.
   struct DayCosts {
     PaymentMode mode = PaymentMode::live;
-    TimeMs day = 0;  // its start in UTC
+    // Twelve hours before booked_at(), which is noon in UTC for the part that has it, and otherwise
+    // the start of the part.
+    TimeMs day = 0;
     Money total;
     AddedField<Money, 14> paid_out = {};  // to the shop's bank, less what came from it; never zero
+    // If set, `total` is no fee. It is `foreign`, or the gateway's name for a kind of change.
+    AddedField<std::string, 15> category = {};
     bool operator==(const DayCosts&) const = default;
+
+    [[nodiscard]] TimeMs booked_at() const { return day + day_ms / 2; }
+    [[nodiscard]] bool has_key_of(const DayCosts& other) const {
+      return mode == other.mode && day == other.day && category == other.category;
+    }
   };
 
   struct Open {  // changes nothing if it exists, unless its restore is undated
@@ -48,7 +65,12 @@ struct Treasury {
     DayCosts costs;
     bool operator==(const RecordCosts&) const = default;
   };
-  using Command = std::variant<Open, FinishRestore, RecordCosts>;
+  struct SetVenue {
+    static constexpr std::uint16_t since = 15;
+    bool is_venue = false;
+    bool operator==(const SetVenue&) const = default;
+  };
+  using Command = std::variant<Open, FinishRestore, RecordCosts, SetVenue>;
 
   struct RestoreChanged {
     std::optional<TimeMs> restored_at;
@@ -61,7 +83,11 @@ struct Treasury {
     AddedField<Entry, 14> payouts = {};  // for a venue's books
     bool operator==(const CostsChanged&) const = default;
   };
-  using Event = std::variant<RestoreChanged, CostsChanged>;
+  struct VenueSet {
+    bool is_venue = false;
+    bool operator==(const VenueSet&) const = default;
+  };
+  using Event = std::variant<RestoreChanged, CostsChanged, VenueSet>;
 
   struct State {
     std::optional<TimeMs> restored_at = {};  // until it is reconciled, nothing is paid out
@@ -69,6 +95,8 @@ struct Treasury {
     // The time of the backup's last record. Another restore before the reconciliation keeps it,
     // because what the first one lost is still to be recovered.
     AddedField<TimeMs, 13> backup_end = {};
+    // True or empty: the shop sells its own tickets. An export without a running node reads it.
+    AddedField<bool, 15> is_venue = {};
     bool operator==(const State&) const = default;
   };
 

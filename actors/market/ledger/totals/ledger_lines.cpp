@@ -119,7 +119,7 @@ std::string_view name_of(EntryCause cause) {
   return names.at(static_cast<std::size_t>(cause) - 1);
 }
 
-TimeMs time_in_venue_books(const LedgerLine& line) {
+TimeMs time_in_books(const LedgerLine& line) {
   const bool is_of_a_day = line.cause == EntryCause::costs || line.cause == EntryCause::bank;
   return line.entry.at + (is_of_a_day ? 12 * 3'600'000 : 0);
 }
@@ -142,7 +142,8 @@ Answered<RecordLines> lines_in(const Journal& journal, const Record& record, Led
     const auto changed = decoded_as<Treasury, Treasury::CostsChanged>(record);
     if (!changed) return failed_with(Failure::unavailable);
     RecordLines lines;
-    if (!changed->entry.postings.empty()) lines.line = LedgerLine{changed->entry, *cause};
+    if (!changed->entry.postings.empty())
+      lines.line = LedgerLine{changed->entry, *cause, {}, {}, changed->costs.category.value_or("")};
     if (is_for_venue && changed->payouts)
       lines.for_venue = LedgerLine{*changed->payouts, EntryCause::bank};
     return lines;
@@ -204,8 +205,7 @@ Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offs
     for (const LedgerLine& each : *lines)
       if (each.reference == ledger_lines::reference_in(*event)) part.lines.push_back(each);
   }
-  if (scope == LedgerScope::venue)
-    for (LedgerLine& line : part.lines) line.entry.at = time_in_venue_books(line);
+  for (LedgerLine& line : part.lines) line.entry.at = time_in_books(line);
   if (!records->empty() && records->back().offset + 1 < journal.shard_end(shard))
     part.next = records->back().offset + 1;
   return part;

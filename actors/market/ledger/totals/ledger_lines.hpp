@@ -35,7 +35,8 @@ struct LedgerLine {
   EntryCause cause = EntryCause::payment;
   std::optional<OrderId> order = {};
   UserId buyer = {};
-  std::string reference = {};  // the gateway's id of the charge, refund, dispute or transfer
+  // The gateway's id of the charge, refund, dispute or transfer, or the category of its costs.
+  std::string reference = {};
 };
 
 // A venue's books add the tax of its documents, its open invoices and its bank to the ledger.
@@ -47,9 +48,8 @@ struct RecordLines {
 };
 [[nodiscard]] Answered<RecordLines> lines_in(const Journal& journal, const Record& record,
                                              LedgerScope scope);
-// The gateway's costs and payouts are known by their day in UTC. A venue's books date them at its
-// noon, which is that day in nearly every time zone.
-[[nodiscard]] TimeMs time_in_venue_books(const LedgerLine& line);
+// The time of the entry, or Treasury::DayCosts::booked_at() for the gateway's costs and payouts.
+[[nodiscard]] TimeMs time_in_books(const LedgerLine& line);
 // The lines that the order's payments without books will get when those are opened.
 [[nodiscard]] Answered<std::vector<LedgerLine>> opening_lines(const Journal& journal,
                                                               ShardNumber shard, const OrderId& id);

@@ -108,8 +108,8 @@ Answered<void> RunningTotals::see(const Record& record, ShardBooks& books) const
   const auto lines = lines_in(journal_, record, LedgerScope::venue);
   if (!lines) return tl::unexpected{lines.error()};
   const auto& [line, for_venue] = *lines;
-  if (line) books.totals.add(line->entry, 1, time_in_venue_books(*line));
-  if (for_venue) books.totals.add_for_venue(for_venue->entry, 1, time_in_venue_books(*for_venue));
+  if (line) books.totals.add(line->entry, 1, time_in_books(*line));
+  if (for_venue) books.totals.add_for_venue(for_venue->entry, 1, time_in_books(*for_venue));
   const bool is_unbooked = is_unbooked_charge(record, line);
   if (!is_unbooked && books.unopened.empty()) return {};
   const auto id = key_of<Order>(record.stream);

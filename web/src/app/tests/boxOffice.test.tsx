@@ -10,7 +10,7 @@ const button = (name: string) => screen.findByRole('button', { name });
 
 function counter(timeZone = 'UTC'): Venue {
   const venue = venueFor('box_office');
-  answer(venue.server, 'GET /api/seller/invoice-details', { name: '', address: '', taxId: '', prefix: '', note: '', timeZone });
+  answer(venue.server, 'GET /api/seller/invoice-details', { name: '', address: '', taxId: '', prefix: '', note: '', timeZone: '', ...(timeZone && { effectiveTimeZone: timeZone }) });
   answer(venue.server, 'GET /api/box-office/report', { timeZone: timeZone || 'UTC', live: [], test: [] });
   answer(venue.server, 'GET /api/box-office/owed', []);
   return venue;
@@ -108,7 +108,7 @@ test.each([
   ['Pacific/Kiritimati', '2047-06-15'],
   ['Pacific/Pago_Pago', '2047-06-13'],
   ['', '2047-06-14'],
-])('the cash report names no zone, and starts with today in the invoice details’ zone “%s”', async (zone, today) => {
+])('the cash report names no zone, and starts with today in the seller’s zone “%s”', async (zone, today) => {
   vi.useFakeTimers({ toFake: ['Date'], now: new Date('2047-06-14T10:30Z') });
   const { server, open } = counter(zone);
   const asked: string[] = [];

@@ -8,7 +8,7 @@ import { answer } from '@/testing/shows';
 const button = (name: string) => screen.findByRole('button', { name });
 const path = '/api/seller/invoice-details';
 const empty = { name: '', address: '', taxId: '', prefix: '', note: '', timeZone: 'UTC' };
-const details = { ...empty, name: 'Town Theatre Ltd', address: '1 High St', timeZone: 'Europe/Berlin' };
+const details = { ...empty, name: 'Town Theatre Ltd', address: '1 High St', timeZone: 'Europe/Berlin', effectiveTimeZone: 'Europe/Berlin' };
 const no_report = { timeZone: 'Europe/Berlin', pending: false, live: [], test: [] };
 
 test('a month ends on its last day', () => {

@@ -9,8 +9,9 @@ import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import { refundTickets, ReturnForm } from '@/components/ReturnForm';
 import { announce } from '@/lib/announce';
 import { isRefusal, send } from '@/lib/api';
-import { money } from '@/lib/format';
+import { type Currency, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
+import { percentText } from '@/lib/percent';
 import { tidyPrice } from '@/lib/price';
 import type { Pass } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
@@ -34,6 +35,13 @@ const paymentNotes = () => ({
   refund: t`The price is refunded to the card that you paid with.`,
   giver: t`The price is refunded to the card that bought this ticket, which may not be yours.`,
 });
+
+function feeNote({ resaleFee, resaleCost }: Pass, currency: Currency): string {
+  const fee = money(resaleFee ?? 0, currency);
+  if (!resaleCost) return resaleFee ? t`The seller keeps a fee of ${fee}.` : '';
+  const [percent, fixed] = [percentText(resaleCost.basisPoints / 100), money(resaleCost.fixed, currency)];
+  return resaleFee ? t`The seller keeps ${percent} of the price plus ${fixed}, and at least ${fee}.` : t`The seller keeps ${percent} of the price plus ${fixed} for the cost of the card payment.`;
+}
 
 export type Action = 'gift' | 'resale' | 'code' | 'giveBack' | 'return';
 
@@ -92,7 +100,7 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
     <Form label={label} error={error} onSubmit={() => mutate()}>
       <p>{words.about}</p>
       <ErrorNotice error={error} fields={['price']} actions={isRefusal(error, 'seller_not_ready', 400) && <ButtonLink to="/sales">{t`Set up payouts`}</ButtonLink>} />
-      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]}${pass.resaleFee ? ` ${t`The seller keeps a fee of ${{ fee: money(pass.resaleFee, currency) }}.`}` : ''}`} errors={fieldErrors(error, 'price')} {...input} />}
+      {action === 'resale' && <Field label={t`Resale price`} inputMode="decimal" hint={`${limit} ${paymentNotes()[paidBy]} ${feeNote(pass, currency)}`.trim()} errors={fieldErrors(error, 'price')} {...input} />}
       <div className={css.buttons}>
         <Button type="submit" look="primary" busy={isPending}>
           {words.submit}

@@ -16,7 +16,7 @@ import { dayText, localDay } from '@/lib/zones';
 
 type Line = Schemas['CashReportLine'];
 
-/** `timeZone` is that of the invoice details. The request names no zone, so the server uses the same one. */
+/** `timeZone` is the seller's. The request names no zone, so the server uses the same one. */
 export function CashReport({ timeZone }: { timeZone: string }): ReactNode {
   const today = localDay(new Date(serverNow()), timeZone);
   const [period, setPeriod] = useState<Period>({ from: today, to: today });

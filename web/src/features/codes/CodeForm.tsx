@@ -34,12 +34,12 @@ function check({ texts, reach, discount }: Draft, form: HTMLElement | null): voi
   if (!isZone(texts.timeZone.trim())) throw refusal('timeZone', t`Enter a time zone such as Europe/Berlin.`);
 }
 
-export function CodeForm({ code, onSaved, onCancel }: { code?: Code; onSaved: (saved: Code) => void; onCancel: () => void }): ReactNode {
+export function CodeForm({ code, zone, onSaved, onCancel }: { code?: Code; zone: string; onSaved: (saved: Code) => void; onCancel: () => void }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const { organisation } = useSeller();
   const frame = useRef<HTMLDivElement>(null);
-  const [initial] = useState(() => draftOf(code, currency));
+  const [initial] = useState(() => draftOf(code, currency, zone));
   const [draft, setDraft] = useState(initial);
   const { mutate, error, isPending } = useMutation<Code, unknown>({
     mutationFn: async () => {

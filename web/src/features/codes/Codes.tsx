@@ -13,6 +13,7 @@ import { announce } from '@/lib/announce';
 import { type Currency, formatCount, isolated, money } from '@/lib/format';
 import { rowsIn } from '@/lib/office';
 import { percentText } from '@/lib/percent';
+import { useSellerZone } from '@/lib/sellerZone';
 import { useCurrency } from '@/lib/session';
 import { instantAtVenue } from '@/lib/venueTime';
 import { ownZone } from '@/lib/zones';
@@ -21,6 +22,7 @@ import { CodeForm } from './CodeForm';
 
 export function NewCode(): ReactNode {
   const [isOpen, setOpen] = useState(false);
+  const zone = useSellerZone() ?? ownZone();
   const [made, setMade] = useState<Code>();
   const show = (open: boolean, code?: Code): void => {
     setOpen(open);
@@ -31,7 +33,7 @@ export function NewCode(): ReactNode {
       <div>
         <Button look={isOpen ? 'plain' : 'primary'} aria-expanded={isOpen} onClick={() => show(!isOpen)}>{t`New promo code…`}</Button>
       </div>
-      {isOpen && <CodeForm onSaved={(code) => show(false, code)} onCancel={() => show(false)} />}
+      {isOpen && <CodeForm zone={zone} onSaved={(code) => show(false, code)} onCancel={() => show(false)} />}
       {made && <Notice tone="good" outcome>{t`The code ${{ code: isolated(made.code) }} is ready.`}</Notice>}
     </div>
   );
@@ -40,27 +42,28 @@ export function NewCode(): ReactNode {
 export function CodeList(): ReactNode {
   const list = useCodes();
   const codes = rowsIn(list);
+  const zone = useSellerZone() ?? ownZone();
   return (
     <Section title={t`Your promo codes`}>
       {!list.data && <Loading query={list} />}
       {list.data && codes.length === 0 && <p className="soft">{t`You have no promo codes yet.`}</p>}
       {codes.map((code) => (
-        <CodeCard key={code.id} code={code} />
+        <CodeCard key={code.id} code={code} zone={zone} />
       ))}
       <NextPage list={list} />
     </Section>
   );
 }
 
-function termsOf({ percentOff, amountOff, categories, presale, validFrom, validUntil, maxTickets }: Code, currency: Currency): string {
+function termsOf({ percentOff, amountOff, categories, presale, validFrom, validUntil, maxTickets }: Code, currency: Currency, zone: string): string {
   const terms = [
     percentOff && t`${{ percent: percentText(percentOff) }} off`,
     amountOff && t`${{ amount: money(amountOff, currency) }} off each ticket`,
     presale && t`Presale`,
     categories.length > 0 ? categories.map(isolated).join(', ') : t`All public categories`,
     maxTickets && t`At most ${plural({ count: maxTickets }, { one: '# ticket', other: '# tickets' })} per order`,
-    validFrom && t`Valid from ${{ time: instantAtVenue(validFrom, ownZone()) }}`,
-    validUntil && t`Valid until ${{ time: instantAtVenue(validUntil, ownZone()) }}`,
+    validFrom && t`Valid from ${{ time: instantAtVenue(validFrom, zone) }}`,
+    validUntil && t`Valid until ${{ time: instantAtVenue(validUntil, zone) }}`,
   ];
   return terms.filter(Boolean).join(' · ');
 }
@@ -71,7 +74,7 @@ function usesOf({ maxUses, used = 0, reserved = 0 }: Code): string {
   return reserved > 0 ? `${uses} · ${t`Reserved by orders: ${{ count: formatCount(reserved) }}`}` : uses;
 }
 
-function CodeCard({ code }: { code: Code }): ReactNode {
+function CodeCard({ code, zone }: { code: Code; zone: string }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const page = pageOf(code);
@@ -93,7 +96,7 @@ function CodeCard({ code }: { code: Code }): ReactNode {
           {!code.active && <p className={css.lost}>{t`Switched off`}</p>}
         </div>
         <p>{page ? scopeName : t`All shows`}</p>
-        <p>{termsOf(code, currency)}</p>
+        <p>{termsOf(code, currency, zone)}</p>
         <p className={css.small}>{usesOf(code)}</p>
       </header>
       {code.active && page && <CopyField label={t`Link for buyers`} hint={t`It opens the page with the code applied.`} value={`${window.location.origin}${page}#code=${encodeURIComponent(code.code)}`} />}
@@ -105,7 +108,7 @@ function CodeCard({ code }: { code: Code }): ReactNode {
         </Button>
       </div>
       <ErrorNotice error={turn.error} />
-      {step === 'editing' && <CodeForm code={code} onSaved={() => setStep('saved')} onCancel={() => setStep('shown')} />}
+      {step === 'editing' && <CodeForm code={code} zone={zone} onSaved={() => setStep('saved')} onCancel={() => setStep('shown')} />}
       {step === 'saved' && <Notice tone="good" outcome>{t`The code is saved. Orders that have used it keep their prices.`}</Notice>}
     </article>
   );

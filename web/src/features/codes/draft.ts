@@ -1,7 +1,7 @@
 // A code as its form holds it, and the request that the form makes of it.
 import type { Currency } from '@/lib/format';
 import { inField, tidyPrice } from '@/lib/price';
-import { localTime, ownZone } from '@/lib/zones';
+import { localTime } from '@/lib/zones';
 import type { Code, CodeBody } from './api';
 
 export type Texts = Record<'code' | 'percentOff' | 'amountOff' | 'validFrom' | 'validUntil' | 'timeZone' | 'maxUses' | 'maxTickets', string>;
@@ -19,8 +19,7 @@ export interface Draft {
   presale: boolean;
 }
 
-export function draftOf(code: Code | undefined, { decimals }: Currency): Draft {
-  const timeZone = ownZone();
+export function draftOf(code: Code | undefined, { decimals }: Currency, timeZone: string): Draft {
   const timeOf = (at: string | null | undefined): string => (at ? localTime(new Date(at), timeZone) : '');
   return {
     texts: {

@@ -14,27 +14,24 @@ import { TextArea } from '@/components/TextArea';
 import { ZoneField } from '@/components/ZoneField';
 import { command } from '@/lib/api';
 import { newKey } from '@/lib/intent';
-import { keys } from '@/lib/keys';
 import { type Schemas, useOwn } from '@/lib/office';
 import { useSeller } from '@/lib/seller';
-import { ownZone } from '@/lib/zones';
+import { invoice_details_key as details_key, invoice_details_path as path } from '@/lib/sellerZone';
 
 type Details = Schemas['InvoiceDetails'];
-
-const path = '/api/seller/invoice-details';
-const details_key = [...keys.orders, 'invoice details'];
 
 export const useInvoiceDetails = (): UseQueryResult<Details> => useOwn<Details>(details_key, path);
 
 export function InvoiceDetails({ details }: { details: Details }): ReactNode {
   const client = useQueryClient();
   const { organisation } = useSeller();
-  const [typed, setTyped] = useState(details.name ? details : { ...details, timeZone: ownZone() });
+  const { effectiveTimeZone, ...saved } = details;
+  const [typed, setTyped] = useState(saved);
   const save = useMutation({
     mutationFn: (body: Details) => command<Details>('PUT', path, { body, organisation, idempotencyKey: newKey() }),
     onSuccess: () => client.invalidateQueries({ queryKey: details_key }),
   });
-  const bind = binder<Exclude<keyof Details, 'country'>>(typed, setTyped, save.error);
+  const bind = binder<Exclude<keyof typeof saved, 'country'>>(typed, setTyped, save.error);
   return (
     <Section title={t`Invoice details`}>
       <div className={css.narrow}>
@@ -46,7 +43,7 @@ export function InvoiceDetails({ details }: { details: Details }): ReactNode {
             <CountryField value={typed.country} onChange={(country) => setTyped({ ...typed, country })} />
             <Field label={t`Tax number`} hint={t`Such as your VAT ID.`} {...bind('taxId')} />
             <Field label={t`Number prefix`} hint={t`Each invoice number starts with it.`} {...bind('prefix')} />
-            <ZoneField hint={t`For the dates of invoices and reports.`} {...bind('timeZone')} />
+            <ZoneField hint={t`For the dates of invoices and reports. Empty: the zone of your shows.`} placeholder={saved.timeZone ? '' : (effectiveTimeZone ?? '')} {...bind('timeZone')} />
           </div>
           <TextArea label={t`Footer`} hint={t`It is printed on each invoice and credit note.`} {...bind('note')} />
           <ErrorNotice error={save.error} fields={Object.keys(typed)} />

@@ -23,8 +23,12 @@ const incomeNames = (months: Month[]): Names => ({
   openInvoices: t`Open invoices at the end`,
   ...(months.some(({ giftCards }) => giftCards) ? { giftCards: t`Gift cards at the end` } : {}),
 });
-const gatewayNames = (): Names => ({
+const gatewayNames = (months: Month[]): Names => ({
   gatewayFees: t`Stripe’s fees`,
+  ...(months.some(({ foreign }) => foreign) ? { foreign: t`Other services’ money` } : {}),
+  ...(months.some(({ unclassified }) => unclassified)
+    ? { unclassified: t`Other changes at Stripe` }
+    : {}),
   paidToBank: t`Paid to the bank`,
   atGateway: t`At Stripe at the end`,
 });
@@ -58,7 +62,7 @@ export function Books(): ReactNode {
           {modes.includes('test') && <h3>{titles[mode]}</h3>}
           {table(t`${{ mode: titles[mode] }}: income`, data[mode], incomeNames(data[mode]))}
           {data[mode].some(({ atGateway }) => atGateway !== undefined) &&
-            table(t`${{ mode: titles[mode] }}: Stripe`, data[mode], gatewayNames())}
+            table(t`${{ mode: titles[mode] }}: Stripe`, data[mode], gatewayNames(data[mode]))}
         </div>
       ))}
     </Section>

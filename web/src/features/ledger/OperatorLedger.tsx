@@ -33,6 +33,7 @@ const balance_names = {
 
 const ledger_path = '/api/admin/ledger';
 const balances = ['gateway', 'held', 'due', 'owed', 'debts', 'advanced', 'disputed'] as const;
+const other_names = { foreign: 'Other services’ money', unclassified: 'Other changes at Stripe' };
 const results = ['commission', 'gatewayCosts', 'result'] as const;
 
 /** For the top of the control room. */
@@ -72,7 +73,7 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
           </Notice>
         ))}
         {ledger?.books.map((books) => <Books key={books.mode} books={books} />)}
-        {ledger && <p className={css.small}>Stripe’s fees are as of the last reconciliation. The amount at Stripe includes what Stripe has paid to the shop’s bank account.</p>}
+        {ledger && <p className={css.small}>Stripe’s fees are as of the last reconciliation. The amount at Stripe includes what Stripe has paid to the shop’s bank account. Months are in the time zone {ledger.timeZone ?? 'UTC'}.</p>}
       </Section>
       {ledger && (
         <div className={css.tools}>
@@ -93,8 +94,9 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
 function Books({ books }: { books: Ledger['books'][number] }): ReactNode {
   const currency = useCurrency();
   const mode = mode_names[books.mode];
-  const head = ['Month', 'Orders', 'Sales', ...results.map((name) => result_names[name])];
-  const rows = books.months.map((month) => [monthText(month.month), formatCount(month.count), ...(['sales', ...results] as const).map((name) => money(month[name], currency))]);
+  const others = (['foreign', 'unclassified'] as const).filter((name) => books.months.some((month) => month[name]));
+  const head = ['Month', 'Orders', 'Sales', ...results.map((name) => result_names[name]), ...others.map((name) => other_names[name])];
+  const rows = books.months.map((month) => [monthText(month.month), formatCount(month.count), ...(['sales', ...results, ...others] as const).map((name) => money(month[name] ?? 0, currency))]);
   return (
     <div className={css.stack} role="group" aria-label={mode}>
       <h3>{mode}</h3>

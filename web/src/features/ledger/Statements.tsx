@@ -48,10 +48,10 @@ const columns = (): Column[] => [
 // More amounts than these do not fit across the page.
 const amounts_per_table_max = 8;
 
-export function OwnStatements({ timeZone }: { timeZone: string }): ReactNode {
+export function OwnStatements(): ReactNode {
   return (
     <Section title={t`Statements`}>
-      <Tables path={`/api/seller/statements${timeZone === 'UTC' ? '' : `?timeZone=${encodeURIComponent(timeZone)}`}`} zone={timeZone} />
+      <Tables path="/api/seller/statements" />
     </Section>
   );
 }
@@ -73,9 +73,10 @@ export function StatementsOf({ sellerId, token }: { sellerId: string; token: str
   return <Tables path={`/api/admin/accounts/${sellerId}/statements`} bearer={token} />;
 }
 
-function Tables({ path, bearer, zone = 'UTC' }: { path: string; bearer?: string; zone?: string }): ReactNode {
+function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode {
   const { data, failureReason } = usePolled<Statements>(path, bearer);
   if (!data) return <Unavailable error={failureReason} />;
+  const zone = data.timeZone ?? 'UTC';
   const modes = (['live', 'test'] as const).filter((mode) => data[mode].length > 0);
   return (
     <>

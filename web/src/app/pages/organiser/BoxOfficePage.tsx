@@ -26,6 +26,6 @@ export function BoxOfficePage(): ReactNode {
 function Takings(): ReactNode {
   const query = useInvoiceDetails();
   if (!query.data) return <Loading query={query} />;
-  const timeZone = query.data.timeZone || 'UTC';
+  const timeZone = query.data.effectiveTimeZone ?? 'UTC';
   return <CashReport key={timeZone} timeZone={timeZone} />;
 }

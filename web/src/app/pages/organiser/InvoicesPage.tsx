@@ -22,9 +22,10 @@ function Content(): ReactNode {
   const query = useInvoiceDetails();
   const details = query.data;
   if (!details) return <Loading query={query} />;
+  const timeZone = details.effectiveTimeZone ?? 'UTC';
   return (
     <>
-      {details.name && <Reports key={details.timeZone} timeZone={details.timeZone} />}
+      {details.name && <Reports key={timeZone} timeZone={timeZone} />}
       <InvoiceDetails details={details} />
       {details.name && <BankAccount />}
     </>

@@ -2,7 +2,6 @@ import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
-import { useInvoiceDetails } from '@/features/invoices/InvoiceDetails';
 import { Balance, DashboardLink } from '@/features/ledger/Balance';
 import { Books } from '@/features/ledger/Books';
 import { OwnStatements } from '@/features/ledger/Statements';
@@ -31,12 +30,10 @@ export function SalesPage(): ReactNode {
 
 function Months(): ReactNode {
   const { connect } = useConfig();
-  const { data, failureReason } = useInvoiceDetails();
-  if (!data && !failureReason) return null;
   return (
     <>
       {!connect && <Books />}
-      <OwnStatements timeZone={data?.name ? data.timeZone : 'UTC'} />
+      <OwnStatements />
     </>
   );
 }

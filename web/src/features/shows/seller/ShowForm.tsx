@@ -17,7 +17,9 @@ import { once } from '@/lib/intent';
 import { inField, tidyPrice } from '@/lib/price';
 import { navigate } from '@/lib/router';
 import { useSeller } from '@/lib/seller';
+import { useSellerZone } from '@/lib/sellerZone';
 import { useConfig, useCurrency } from '@/lib/session';
+import { ownZone } from '@/lib/zones';
 import { keyOf, pathOf, type Staged } from '../api';
 import { dateFieldNames, DateFields } from '../productions/DateFields';
 import css from '../shows.module.css';
@@ -77,7 +79,7 @@ const fieldHints = () => ({
   returnFee: t`What you keep of each returned ticket. Empty: nothing.`,
   exchangeHoursBefore: t`Hours before the start. Empty: only the box office exchanges tickets.`,
   exchangeFee: t`What you keep of each exchanged ticket. Empty: nothing.`,
-  resaleFee: t`What you keep of the reseller’s refund. Empty: nothing.`,
+  resaleFee: t`What you keep of the reseller’s refund. A venue’s own shop keeps at least the cost of the new card payment.`,
   payLaterDays: t`Days. Empty: online buyers pay at once.`,
   payLaterPlaces: t`How many tickets online buyers may have reserved at a time.`,
   addressAbove: t`Larger orders are asked for an invoice address. Empty: it is optional.`,
@@ -125,7 +127,9 @@ export function ShowForm({ kind, show, part, onUnsaved }: { kind: 'show' | 'prod
   const currency = useCurrency();
   const { connect } = useConfig();
   const id = useId();
-  const [edits, setEdits] = useState<Edits>(show ? {} : { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone });
+  const zone = useSellerZone(!show) ?? ownZone();
+  const [changes, setEdits] = useState<Edits>({});
+  const edits: Edits = show ? changes : { timeZone: zone, ...changes };
   useUnsaved(Object.keys(edits).length > 0, onUnsaved);
   const categories = edits.categories ?? (show ? draftsOf(show, currency) : []);
   const extras = edits.extras ?? (show ? extraDraftsOf(show, currency) : []);

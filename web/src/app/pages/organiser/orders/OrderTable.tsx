@@ -14,7 +14,7 @@ import { rowsIn } from '@/lib/office';
 import { navigate, useLocation } from '@/lib/router';
 import { useConfig } from '@/lib/session';
 import { type Desk, type Found, found_max, type Search, searchQuery } from './desk';
-import { accepts, changed, type Filter, filterIn, parametersOf } from './filter';
+import { accepts, changed, type Filter, filterIn, parametersOf, useFilterZone } from './filter';
 import { Filters } from './Filters';
 import { OrderRows } from './OrderRows';
 import css from './orders.module.css';
@@ -76,9 +76,10 @@ export function OrderTable({
     if (typed === '' && asked) show({}, undefined);
   };
 
+  const zone = useFilterZone(desk, filter, asked !== undefined);
   const error = asked ? search.error : list.failureReason;
   const orders = asked
-    ? search.data?.filter((order) => accepts(filter, order))
+    ? search.data?.filter((order) => accepts(filter, order, zone))
     : list.data && rowsIn(list);
   const nothing = list.hasNextPage
     ? t`None of the orders so far matches.`

@@ -8,7 +8,7 @@ import { money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { type Schemas, useOwn } from '@/lib/office';
 import { useCurrency } from '@/lib/session';
-import { dayText, ownZone } from '@/lib/zones';
+import { dayText } from '@/lib/zones';
 
 type Day = Schemas['DailySales'];
 
@@ -16,11 +16,7 @@ const poll_ms = 30_000;
 
 export function RecentSales(): ReactNode {
   const currency = useCurrency();
-  const query = useOwn<Day[]>(
-    keys.orders,
-    `/api/seller/daily-sales?${new URLSearchParams({ timeZone: ownZone() })}`,
-    () => poll_ms,
-  );
+  const query = useOwn<Day[]>(keys.orders, '/api/seller/daily-sales', () => poll_ms);
   const days = query.data ?? [];
   const [first, today] = [days[0], days.at(-1)];
   const sumOf = (some: Day[]): string => {

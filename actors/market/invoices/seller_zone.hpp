@@ -1,0 +1,37 @@
+// The time zone of a seller's days and months, and of every time that is entered without a zone.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// So many shows or organisations are read to find a zone.
+inline constexpr std::size_t zone_rows_max = 50;
+
+// The zone of the invoice details. Without one, it is that of most of the seller's newest shows,
+// and the older show breaks a tie. Drafts count only until a show is published. `invoicer` may be
+// null. nullopt if the seller has neither a zone nor a show.
+[[nodiscard]] std::optional<std::string> seller_zone_from(
+    const Invoicer::State* invoicer, std::span<const AggregateRow<Show>> newest_first);
+
+// The seller whose zone is the shop's: the one with most of its earliest listed shows, or else the
+// newest approved organisation.
+[[nodiscard]] std::optional<UserId> main_seller_from(
+    std::span<const AggregateRow<Show>> earliest_first,
+    std::span<const AggregateRow<Organisation>> newest_first);
+
+// These read the facts for the two rules above. An empty `seller` means the shop.
+Task<std::optional<std::string>> find_seller_zone(Invocation call, UserId seller);
+// The same, with UTC for a seller who has no zone.
+Task<std::string> seller_zone(Invocation call, UserId seller);
+
+}  // namespace usher
