@@ -2871,7 +2871,7 @@ paths:
       operationId: createShow
       summary: Create a draft.
       description: |
-        Needs `title`, `venue`, `startsAt` and `timeZone`.
+        Needs `title`, `venue` and `startsAt`. `timeZone` is the seller's by default, so the first show needs it.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
@@ -5735,7 +5735,7 @@ paths:
         - {$ref: '#/components/parameters/OrdersChannel'}
         - {$ref: '#/components/parameters/OrdersFrom'}
         - {$ref: '#/components/parameters/OrdersTo'}
-        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/TimeZone'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
       responses:
@@ -5768,7 +5768,7 @@ paths:
         - {$ref: '#/components/parameters/OrdersChannel'}
         - {$ref: '#/components/parameters/OrdersFrom'}
         - {$ref: '#/components/parameters/OrdersTo'}
-        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/TimeZone'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
       responses:
@@ -5822,7 +5822,7 @@ paths:
         - {name: productionId, in: query, description: Only the dates of this production., schema: {$ref: '#/components/schemas/Id'}}
         - {name: from, in: query, description: Only shows that end on this day or later., schema: {type: string, format: date}}
         - {name: waitingRoom, in: query, description: Only shows that have a waiting room and are on sale or scheduled., schema: {type: boolean, enum: [true]}}
-        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/TimeZone'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
       responses:
@@ -5849,7 +5849,7 @@ paths:
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
-        - {$ref: '#/components/parameters/DayZone'}
+        - {$ref: '#/components/parameters/TimeZone'}
       responses:
         '200':
           description: The days in order. The last one is today.
@@ -6041,7 +6041,7 @@ paths:
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/Organisation'}
-        - {name: timeZone, in: query, description: 'The months are those of this IANA time zone. By default UTC.', schema: {type: string}}
+        - {$ref: '#/components/parameters/TimeZone'}
       responses:
         '200':
           description: Real and test money are listed separately.
@@ -6860,12 +6860,15 @@ paths:
       description: |
         Like all operations on the ledger, it answers 503 until every node of a cluster is upgraded.
       security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/TimeZone'}
       responses:
         '200':
           description: The ledger.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ledger'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -6975,7 +6978,7 @@ paths:
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/After'}
-        - {name: venue, in: query, description: "Add the entries of a venue's books: tax, open invoices and the bank.", schema: {type: boolean}}
+        - {name: venue, in: query, description: "Add the entries of a venue's books: tax, open invoices and the bank. That is the default in a venue's own shop.", schema: {type: boolean}}
       responses:
         '200':
           description: A page may be empty though another one follows.
@@ -6999,7 +7002,7 @@ paths:
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
-        - {name: timeZone, in: query, description: 'The months are those of this IANA time zone. By default UTC.', schema: {type: string}}
+        - {$ref: '#/components/parameters/TimeZone'}
       responses:
         '200':
           description: Real and test money are listed separately.
@@ -7555,8 +7558,7 @@ components:
       schema: {type: string}
     From: {name: from, in: query, required: true, description: The first day., schema: {type: string, format: date}}
     To: {name: to, in: query, required: true, description: The last day. A period has at most 366 days., schema: {type: string, format: date}}
-    TimeZone: {name: timeZone, in: query, description: "An IANA name. By default that of the invoice details, or UTC.", schema: {type: string}}
-    DayZone: {name: timeZone, in: query, description: The IANA zone in which days are counted., schema: {type: string, default: UTC}}
+    TimeZone: {name: timeZone, in: query, description: "An IANA name. By default the seller's zone, or the shop's for the operator.", schema: {type: string}}
     OrdersShow: {name: showId, in: query, description: Only this show's orders., schema: {$ref: '#/components/schemas/Id'}}
     OrdersStanding: {name: standing, in: query, schema: {type: string, enum: [paid, partly_refunded, refunded, refund_due, disputed, charged_back, no_tickets]}}
     OrdersChannel: {name: channel, in: query, schema: {type: string, enum: [online, box_office]}}
@@ -8627,7 +8629,7 @@ components:
         presale: {type: boolean, description: It can order before the sale opens.}
         validFrom: {type: [string, 'null'], description: 'Local time such as 2027-06-14T19:30.'}
         validUntil: {type: [string, 'null']}
-        timeZone: {type: string, description: Of these two times. By default UTC.}
+        timeZone: {type: string, description: Of these two times. By default the seller's zone.}
         maxUses: {type: [integer, string, 'null'], description: One order is one use. It cannot be added later.}
         maxTickets: {type: [integer, string, 'null'], description: Per order.}
         active: {type: boolean}
@@ -8957,14 +8959,14 @@ components:
         orderId: {allOf: [{$ref: '#/components/schemas/Id'}], description: Only for the seller's staff.}
     InvoiceDetailsForm:
       type: object
-      description: The first request needs `name`, `address` and `timeZone`.
+      description: The first request needs `name` and `address`.
       properties:
         name: {type: string, maxLength: 200}
         address: {type: string, maxLength: 300, description: At most six lines.}
         taxId: {type: string, maxLength: 50}
         prefix: {type: string, maxLength: 16, description: The start of each number.}
         note: {type: string, maxLength: 500, description: Printed at the foot of each document.}
-        timeZone: {type: string, description: For the dates of documents and reports.}
+        timeZone: {type: string, description: "For the dates of documents and reports. If it is empty, the zone of the seller's shows applies."}
         country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
     InvoiceDetails:
       type: object
@@ -8975,7 +8977,8 @@ components:
         taxId: {type: string}
         prefix: {type: string}
         note: {type: string}
-        timeZone: {type: string}
+        timeZone: {type: string, description: Empty unless it is set.}
+        effectiveTimeZone: {type: string, description: "The seller's zone: `timeZone`, or else that of the seller's shows. Absent if there is neither."}
         country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
     Invoice:
       type: object
@@ -9302,6 +9305,10 @@ components:
         gatewayFees: {type: number, description: This field and the next two are only for a venue's own shop.}
         paidToBank: {type: number}
         atGateway: {type: number, description: At the end of the month.}
+        foreign: {$ref: '#/components/schemas/ForeignMoney'}
+        unclassified: {$ref: '#/components/schemas/UnclassifiedMoney'}
+    ForeignMoney: {type: number, description: "What other services on the same Stripe account have added to its balance, after their fees. Absent if zero."}
+    UnclassifiedMoney: {type: number, description: "What transactions of categories that Usher does not understand have added to the Stripe balance. Absent if zero."}
     Books:
       type: object
       required: [currency, timeZone, live, test]
@@ -9467,7 +9474,7 @@ components:
         seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}}
     ProductionForm:
       type: object
-      description: A new production needs `title`, `venue`, `timeZone` and `dates`. In an edit, absent fields keep their values.
+      description: A new production needs `title`, `venue` and `dates`, and `timeZone` if the seller has no zone yet. In an edit, absent fields keep their values.
       properties:
         dates: {type: array, minItems: 1, maxItems: 366, items: {type: string}, description: 'Local start times, such as `2027-06-14T19:30`. An edit ignores them.'}
         doorsMinutesBefore: {type: [integer, 'null']}
@@ -9853,7 +9860,7 @@ components:
             reason: {type: string}
             at: {type: string, format: date-time}
             count: {type: integer, description: Refusals in a row.}
-    Month: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$', description: 'In the time zone of the request, or else in UTC.', examples: ['2027-12']}
+    Month: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$', description: 'In the `timeZone` of the response.', examples: ['2027-12']}
     Statement:
       type: object
       description: >-
@@ -9882,6 +9889,7 @@ components:
       required: [currency, live, test]
       properties:
         currency: {type: string}
+        timeZone: {type: string}
         live: {type: array, items: {$ref: '#/components/schemas/Statement'}}
         test: {type: array, items: {$ref: '#/components/schemas/Statement'}}
     PaymentMode: {type: string, enum: [live, test, sandbox], description: Each has its own books. Only `live` is real money.}
@@ -9891,7 +9899,7 @@ components:
       enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
              receivable, takings, commission, cover, gateway_costs, counter_sales, counter_refunds, counter_owed,
              counter_takings, sales_tax, tax_in_sales, open_invoices, unpaid_sales, bank, bank_payouts,
-             basket_payments, basket_refunds, gift_cards]
+             basket_payments, basket_refunds, gift_cards, foreign_money, other_services, other_changes, unclassified]
     Posting:
       type: object
       required: [account, amount, amountMinor]
@@ -9906,6 +9914,7 @@ components:
         currency: {type: string}
         mode: {$ref: '#/components/schemas/PaymentMode', description: The mode of new payments.}
         restoredAt: {type: string, format: date-time, description: Present from a restore until a reconciliation has finished. No money moves meanwhile.}
+        timeZone: {type: string, description: Of the months.}
         hasUnopenedBooks: {type: boolean, description: "Payments of an earlier release are still being opened. The balances include them, but the lists do not."}
         overpaid:
           type: array
@@ -9936,6 +9945,8 @@ components:
               commission: {type: number}
               gatewayCosts: {type: number, description: As of the last reconciliation.}
               result: {type: number, description: "`commission` less `gatewayCosts`."}
+              foreign: {$ref: '#/components/schemas/ForeignMoney'}
+              unclassified: {$ref: '#/components/schemas/UnclassifiedMoney'}
               accounts: {type: array, items: {$ref: '#/components/schemas/Posting'}, description: The balances that are not zero. They add up to zero.}
               months:
                 type: array
@@ -9950,6 +9961,8 @@ components:
                     commission: {type: number}
                     gatewayCosts: {type: number}
                     result: {type: number}
+                    foreign: {$ref: '#/components/schemas/ForeignMoney'}
+                    unclassified: {$ref: '#/components/schemas/UnclassifiedMoney'}
     LedgerPayment:
       type: object
       required: [orderId, paymentId, buyerId, title, total, currency, test, paidAt]
@@ -10024,7 +10037,7 @@ components:
         showId: {$ref: '#/components/schemas/Id'}
         buyerId: {type: string}
         payeeId: {type: string}
-        reference: {type: string, description: "The gateway's ID of the charge, refund, dispute or transfer."}
+        reference: {type: string, description: "The gateway's ID of the charge, refund, dispute or transfer. With the cause `costs`, it is `foreign` or Stripe's reporting category, and absent for fees."}
         currency: {type: string}
         postings: {type: array, items: {$ref: '#/components/schemas/Posting'}, description: They add up to zero.}
     Instruction:
@@ -10112,6 +10125,13 @@ components:
             fee: {type: number}
         entry: {$ref: '#/components/schemas/EntryTimes'}
         resaleFee: {type: number, description: What the seller keeps from the refund for a resale.}
+        resaleCost:
+          type: object
+          description: "What a venue keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment."
+          required: [basisPoints, fixed]
+          properties:
+            basisPoints: {type: integer}
+            fixed: {type: number}
     DoorTicket:
       type: object
       required: [id, title, status, orderId, codeId]

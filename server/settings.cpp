@@ -64,6 +64,10 @@ MarketOptions runtime_options(const Config& config) {
                    .can_prove = config.mail.is_on(),
                    .answers_kept_ms = config.orders.answers_kept_ms,
                    .is_venue = config.accounts.single_venue};
+  if (config.accounts.single_venue && config.payments.uses_stripe()) {
+    const AmountLimits amounts = stripe_limits(currency_of(config));
+    options.rules.resale_cost = CardCost{amounts.min, amounts.step};
+  }
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;

@@ -100,7 +100,8 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 }
 
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
-                bool by_payout, const Currency& currency, bool is_season, bool is_test) {
+                bool by_payout, const Currency& currency, bool is_season, bool is_test,
+                const std::optional<CardCost>& resale_cost) {
   const Ticket::State& ticket = pass.ticket;
   json.begin_object().field("id", pass.id.hex());
   if (!pass.code.empty()) json.field("code", pass.code).field("reference", pass.reference);
@@ -130,6 +131,10 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
     if (show && show->resale_fee && !by_payout)
       json.key("resaleFee").raw(to_decimal(*show->resale_fee, currency));
+    if (resale_cost && !by_payout) {
+      json.key("resaleCost").begin_object().field("basisPoints", CardCost::basis_points);
+      json.key("fixed").raw(to_decimal(resale_cost->fixed, currency)).end_object();
+    }
     if (show && show->returns && !is_season)
       write_return_terms(json, pass, *show->returns, currency);
     const auto percent = show ? show->resale_cap_percent : std::nullopt;

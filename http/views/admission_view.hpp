@@ -3,6 +3,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/test_sales.hpp"
+#include "actors/market/domain/sales/card_cost.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 
@@ -15,7 +16,7 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 // `show` is empty for a standalone ticket.
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
                 bool by_payout, const Currency& currency, bool is_season = false,
-                bool is_test = false);
+                bool is_test = false, const std::optional<CardCost>& resale_cost = {});
 // Fields only. They never include the code or the holder. A ticket that admits once a day is shown
 // as it is on the day in `times`.
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,

@@ -54,6 +54,8 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
                           phrase("Add the order to an account to resell a ticket"));
   co_await require_reconciled(call);
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
+  const auto& cost = call.market.rules.resale_cost;
+  if (!by_payout) offer.fee = resale_fee(price, std::nullopt, cost);
   if (!pass.ticket.listing.show) co_return co_await if_order_allows(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
   if (!show.is_upcoming) co_return rejected_as(Rejection::resale_closed);
@@ -63,7 +65,7 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
         phrase("The seller has stopped the sale, so tickets cannot be resold for now"));
   offer.cap_percent = show.resale_cap_percent;
   offer.until = show.trade_ends_at;
-  if (!by_payout) offer.fee = show.resale_fee;
+  if (!by_payout) offer.fee = resale_fee(price, show.resale_fee, cost);
   co_return co_await if_order_allows(call, pass, offer);
 }
 

@@ -7,6 +7,7 @@
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/price_text.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
@@ -55,7 +56,8 @@ Reply render(Context& context, std::vector<Pass> passes, Shape shape) {
   if (shape == Shape::list) json.begin_array();
   for (const Pass& pass : passes)
     write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
-               context.options.currency(), is_season[pass.order], tests.has(pass.ticket));
+               context.options.currency(), is_season[pass.order], tests.has(pass.ticket),
+               context.market.rules.resale_cost);
   if (shape == Shape::list) json.end_array();
   co_return private_json(200, std::move(body));
 }

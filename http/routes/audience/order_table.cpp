@@ -13,6 +13,7 @@
 #include "http/requests/office_forms.hpp"
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/invoices/period.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/sales/payment_access.hpp"
@@ -31,7 +32,8 @@ constexpr std::array<std::string_view, 7> filter_names{
     "organisationId", "showId", "standing", "channel", "from", "to", "timeZone"};
 
 // The operator's `seller` is empty, unless ?organisationId names one.
-Validated<OrderFilter> read_filter(const Request& request, const UserId& seller) {
+Validated<OrderFilter> read_filter(const Request& request, const UserId& seller,
+                                   const std::string& zone) {
   Complaints complaints =
       unknown_parameters(request, {"limit", "after", "organisationId", "showId", "standing",
                                    "channel", "from", "to", "timeZone"});
@@ -53,9 +55,6 @@ Validated<OrderFilter> read_filter(const Request& request, const UserId& seller)
   if (given("channel") == "box_office") filter.channel = SalesChannel::box_office;
   require(filter.channel.has_value(), "channel", phrase("Channel must be online or box_office"));
 
-  const bool has_zone = is_time_zone(given("timeZone"));
-  require(has_zone, "timeZone", phrase("Time zone must be an IANA name such as Europe/Berlin"));
-  const std::string_view zone = has_zone ? given("timeZone") : "UTC";
   const auto from = start_of_day(given("from"), zone);
   const auto until = start_of_day(given("to"), zone, 1);
   require(from.has_value(), "from", phrase("From must be a date such as 2027-06-01"));
@@ -85,7 +84,10 @@ Reply orders_response(Context& context, std::vector<OrderRow> rows,
 // GET /api/seller/orders and /api/admin/orders  ->  200 | 400 | 401 | 403 | 404 | 410 | 503
 // The operator's table names no buyers, because only a search enters the audit log.
 Reply list_orders(Context& context, const Request& request, const UserId& seller) {
-  const OrderFilter filter = co_await read_filter(request, seller);
+  const auto named = OrganisationId::parse(request.query_param("organisationId").value_or(""));
+  const UserId owner = named && seller.text.empty() ? UserId{named->hex()} : seller;
+  const std::string zone = co_await time_zone_of_filter(context, request, owner);
+  const OrderFilter filter = co_await read_filter(request, seller, zone);
   const FilteredPaged list{filter_names};
   auto paging = co_await list(context, request, seller);
   if (filter.show && !filter.seller.text.empty()) {

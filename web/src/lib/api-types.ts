@@ -1660,7 +1660,7 @@ export interface paths {
         put?: never;
         /**
          * Create a draft.
-         * @description Needs `title`, `venue`, `startsAt` and `timeZone`.
+         * @description Needs `title`, `venue` and `startsAt`. `timeZone` is the seller's by default, so the first show needs it.
          */
         post: operations["createShow"];
         delete?: never;
@@ -5648,7 +5648,7 @@ export interface components {
             /** @description Local time such as 2027-06-14T19:30. */
             validFrom?: string | null;
             validUntil?: string | null;
-            /** @description Of these two times. By default UTC. */
+            /** @description Of these two times. By default the seller's zone. */
             timeZone?: string;
             /** @description One order is one use. It cannot be added later. */
             maxUses?: number | string | null;
@@ -6006,7 +6006,7 @@ export interface components {
             /** @description Only for the seller's staff. */
             orderId?: components["schemas"]["Id"];
         };
-        /** @description The first request needs `name`, `address` and `timeZone`. */
+        /** @description The first request needs `name` and `address`. */
         InvoiceDetailsForm: {
             name?: string;
             /** @description At most six lines. */
@@ -6016,7 +6016,7 @@ export interface components {
             prefix?: string;
             /** @description Printed at the foot of each document. */
             note?: string;
-            /** @description For the dates of documents and reports. */
+            /** @description For the dates of documents and reports. If it is empty, the zone of the seller's shows applies. */
             timeZone?: string;
             /** @description Of the address, as a code of two letters (ISO 3166-1). */
             country?: string;
@@ -6027,7 +6027,10 @@ export interface components {
             taxId: string;
             prefix: string;
             note: string;
+            /** @description Empty unless it is set. */
             timeZone: string;
+            /** @description The seller's zone: `timeZone`, or else that of the seller's shows. Absent if there is neither. */
+            effectiveTimeZone?: string;
             /** @description Of the address, as a code of two letters (ISO 3166-1). */
             country?: string;
         };
@@ -6420,7 +6423,13 @@ export interface components {
             paidToBank?: number;
             /** @description At the end of the month. */
             atGateway?: number;
+            foreign?: components["schemas"]["ForeignMoney"];
+            unclassified?: components["schemas"]["UnclassifiedMoney"];
         };
+        /** @description What other services on the same Stripe account have added to its balance, after their fees. Absent if zero. */
+        ForeignMoney: number;
+        /** @description What transactions of categories that Usher does not understand have added to the Stripe balance. Absent if zero. */
+        UnclassifiedMoney: number;
         Books: {
             currency: string;
             timeZone: string;
@@ -6635,7 +6644,7 @@ export interface components {
             taken: components["schemas"]["Id"][];
             seatKinds: components["schemas"]["SeatKindRun"][];
         };
-        /** @description A new production needs `title`, `venue`, `timeZone` and `dates`. In an edit, absent fields keep their values. */
+        /** @description A new production needs `title`, `venue` and `dates`, and `timeZone` if the seller has no zone yet. In an edit, absent fields keep their values. */
         ProductionForm: {
             /** @description Local start times, such as `2027-06-14T19:30`. An edit ignores them. */
             dates?: string[];
@@ -7064,7 +7073,7 @@ export interface components {
             };
         };
         /**
-         * @description In the time zone of the request, or else in UTC.
+         * @description In the `timeZone` of the response.
          * @example 2027-12
          */
         Month: string;
@@ -7096,6 +7105,7 @@ export interface components {
         /** @description Oldest first. Months without postings are left out. */
         Statements: {
             currency: string;
+            timeZone?: string;
             live: components["schemas"]["Statement"][];
             test: components["schemas"]["Statement"][];
         };
@@ -7108,7 +7118,7 @@ export interface components {
          * @description The first five are parts of the shop's balance at the gateway. See docs/reference/ledger.md.
          * @enum {string}
          */
-        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings" | "sales_tax" | "tax_in_sales" | "open_invoices" | "unpaid_sales" | "bank" | "bank_payouts" | "basket_payments" | "basket_refunds" | "gift_cards";
+        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs" | "counter_sales" | "counter_refunds" | "counter_owed" | "counter_takings" | "sales_tax" | "tax_in_sales" | "open_invoices" | "unpaid_sales" | "bank" | "bank_payouts" | "basket_payments" | "basket_refunds" | "gift_cards" | "foreign_money" | "other_services" | "other_changes" | "unclassified";
         Posting: {
             account: components["schemas"]["LedgerAccount"];
             /** @description Debits are positive and credits negative. */
@@ -7128,6 +7138,8 @@ export interface components {
              * @description Present from a restore until a reconciliation has finished. No money moves meanwhile.
              */
             restoredAt?: string;
+            /** @description Of the months. */
+            timeZone?: string;
             /** @description Payments of an earlier release are still being opened. The balances include them, but the lists do not. */
             hasUnopenedBooks: boolean;
             /** @description Present if payees were paid more than is due, because a restore has lost the sales. It counts in `debts` and `advanced`. */
@@ -7161,6 +7173,8 @@ export interface components {
                 gatewayCosts: number;
                 /** @description `commission` less `gatewayCosts`. */
                 result: number;
+                foreign?: components["schemas"]["ForeignMoney"];
+                unclassified?: components["schemas"]["UnclassifiedMoney"];
                 /** @description The balances that are not zero. They add up to zero. */
                 accounts: components["schemas"]["Posting"][];
                 /** @description Oldest first. */
@@ -7171,6 +7185,8 @@ export interface components {
                     commission: number;
                     gatewayCosts: number;
                     result: number;
+                    foreign?: components["schemas"]["ForeignMoney"];
+                    unclassified?: components["schemas"]["UnclassifiedMoney"];
                 }[];
             }[];
         };
@@ -7259,7 +7275,7 @@ export interface components {
             showId?: components["schemas"]["Id"];
             buyerId?: string;
             payeeId?: string;
-            /** @description The gateway's ID of the charge, refund, dispute or transfer. */
+            /** @description The gateway's ID of the charge, refund, dispute or transfer. With the cause `costs`, it is `foreign` or Stripe's reporting category, and absent for fees. */
             reference?: string;
             currency: string;
             /** @description They add up to zero. */
@@ -7359,6 +7375,11 @@ export interface components {
             entry?: components["schemas"]["EntryTimes"];
             /** @description What the seller keeps from the refund for a resale. */
             resaleFee?: number;
+            /** @description What a venue keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment. */
+            resaleCost?: {
+                basisPoints: number;
+                fixed: number;
+            };
         };
         DoorTicket: {
             id: components["schemas"]["Id"];
@@ -8330,10 +8351,8 @@ export interface components {
         From: string;
         /** @description The last day. A period has at most 366 days. */
         To: string;
-        /** @description An IANA name. By default that of the invoice details, or UTC. */
+        /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
         TimeZone: string;
-        /** @description The IANA zone in which days are counted. */
-        DayZone: string;
         /** @description Only this show's orders. */
         OrdersShow: components["schemas"]["Id"];
         OrdersStanding: "paid" | "partly_refunded" | "refunded" | "refund_due" | "disputed" | "charged_back" | "no_tickets";
@@ -15012,7 +15031,7 @@ export interface operations {
                 from: components["parameters"]["From"];
                 /** @description The last day. A period has at most 366 days. */
                 to: components["parameters"]["To"];
-                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
                 timeZone?: components["parameters"]["TimeZone"];
             };
             header?: {
@@ -16449,7 +16468,7 @@ export interface operations {
                 from: components["parameters"]["From"];
                 /** @description The last day. A period has at most 366 days. */
                 to: components["parameters"]["To"];
-                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
                 timeZone?: components["parameters"]["TimeZone"];
                 /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
@@ -16490,7 +16509,7 @@ export interface operations {
                 from: components["parameters"]["From"];
                 /** @description The last day. A period has at most 366 days. */
                 to: components["parameters"]["To"];
-                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
                 timeZone?: components["parameters"]["TimeZone"];
                 /** @description With semicolons, amounts have a decimal comma. */
                 separator?: "comma" | "semicolon";
@@ -16528,7 +16547,7 @@ export interface operations {
                 from: components["parameters"]["From"];
                 /** @description The last day. A period has at most 366 days. */
                 to: components["parameters"]["To"];
-                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
                 timeZone?: components["parameters"]["TimeZone"];
             };
             header?: {
@@ -16598,8 +16617,8 @@ export interface operations {
                 from?: components["parameters"]["OrdersFrom"];
                 /** @description Only orders placed on this day or earlier. */
                 to?: components["parameters"]["OrdersTo"];
-                /** @description The IANA zone in which days are counted. */
-                timeZone?: components["parameters"]["DayZone"];
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
                 /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
@@ -16647,8 +16666,8 @@ export interface operations {
                 from?: components["parameters"]["OrdersFrom"];
                 /** @description Only orders placed on this day or earlier. */
                 to?: components["parameters"]["OrdersTo"];
-                /** @description The IANA zone in which days are counted. */
-                timeZone?: components["parameters"]["DayZone"];
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
                 /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
@@ -16718,8 +16737,8 @@ export interface operations {
                 from?: string;
                 /** @description Only shows that have a waiting room and are on sale or scheduled. */
                 waitingRoom?: true;
-                /** @description The IANA zone in which days are counted. */
-                timeZone?: components["parameters"]["DayZone"];
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
                 /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
@@ -16756,8 +16775,8 @@ export interface operations {
     listDailySales: {
         parameters: {
             query?: {
-                /** @description The IANA zone in which days are counted. */
-                timeZone?: components["parameters"]["DayZone"];
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
             };
             header?: {
                 /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
@@ -17016,8 +17035,8 @@ export interface operations {
     getSellerStatements: {
         parameters: {
             query?: {
-                /** @description The months are those of this IANA time zone. By default UTC. */
-                timeZone?: string;
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
             };
             header?: {
                 /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
@@ -17048,7 +17067,7 @@ export interface operations {
     getBooks: {
         parameters: {
             query?: {
-                /** @description An IANA name. By default that of the invoice details, or UTC. */
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
                 timeZone?: components["parameters"]["TimeZone"];
             };
             header?: {
@@ -18107,7 +18126,10 @@ export interface operations {
     };
     getLedger: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -18123,6 +18145,7 @@ export interface operations {
                     "application/json": components["schemas"]["Ledger"];
                 };
             };
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -18262,7 +18285,7 @@ export interface operations {
             query?: {
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
-                /** @description Add the entries of a venue's books: tax, open invoices and the bank. */
+                /** @description Add the entries of a venue's books: tax, open invoices and the bank. That is the default in a venue's own shop. */
                 venue?: boolean;
             };
             header?: never;
@@ -18292,8 +18315,8 @@ export interface operations {
     getAccountStatements: {
         parameters: {
             query?: {
-                /** @description The months are those of this IANA time zone. By default UTC. */
-                timeZone?: string;
+                /** @description An IANA name. By default the seller's zone, or the shop's for the operator. */
+                timeZone?: components["parameters"]["TimeZone"];
             };
             header?: never;
             path: {
