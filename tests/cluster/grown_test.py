@@ -142,7 +142,7 @@ class Restore(Case):
         one.start()
         self.assertEqual(one.process.wait(60), 1)
 
-        shutil.rmtree(one.data)
+        one.lose_disk()
         one.start()
         eventually(lambda: "To rejoin, run `usher cluster replace 1`" in one.hint())
         eventually(lambda: two.cluster("replace", 1)[0] == 0)
@@ -218,7 +218,7 @@ class Commands(Case):
     def test_a_replacement_can_be_repeated_after_a_restart(self):
         one, two, three = self.grown()
         three.kill()
-        shutil.rmtree(three.data)
+        three.lose_disk()
         three.start()
         eventually(lambda: "will copy the data" in one.cluster("replace", 3)[1])
         wait_until_healthy(one, two, three)
@@ -231,7 +231,7 @@ class Commands(Case):
         one, two, three = self.grown()
         for _ in range(2):
             three.kill()
-            shutil.rmtree(three.data)
+            three.lose_disk()
             eventually(lambda: not one.status()["nodes"][2]["isConnected"])
             self.expect(one.cluster("replace", 3), 1, "start it with an empty data directory")
             three.start()

@@ -6,6 +6,7 @@ exactly the link between nodes 2 and 3.
 import http.client
 import json
 import os
+import shutil
 import socket
 import subprocess
 import sys
@@ -105,6 +106,11 @@ class Node:
     def kill(self):
         if self.process:
             self.process.crash()
+
+    def lose_disk(self):
+        shutil.rmtree(self.data)
+        status, output = usher("announce", self.data, "--empty")
+        assert status == 0, output
 
     def ask(self, method, path, body=None, user="seller", headers=()):
         """Returns status, JSON body and headers; status 0 if the node does not answer."""

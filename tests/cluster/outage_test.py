@@ -3,6 +3,7 @@ import email
 import http.client
 import json
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -88,8 +89,18 @@ class SixNodes(PartialCase):
                 "mail.per_address_max": 1000}
         return nodes
 
+    def mails_to(self, client):
+        mails = (email.message_from_bytes(file.read_bytes())
+                 for file in (self.folder / "mail").glob("*.eml"))
+        return [mail for mail in mails if client.email in mail["To"]]
+
     def new_seller(self, port):
         seller = Client(port).sign_up()
+        [token] = eventually(lambda: [
+            found for mail in self.mails_to(seller) for part in mail.walk()
+            if part.get_content_type() == "text/plain"
+            for found in re.findall(r"#token=(\w+)", part.get_payload(decode=True).decode())][:1])
+        seller.does("POST", "/users/confirmation/complete", {"token": token})
         seller.does("POST", "/seller/onboarding", {"returnUrl": f"http://{port.address}/sales"})
         return seller
 
@@ -109,10 +120,8 @@ class Outage(SixNodes):
         return port
 
     def confirmations_to(self, buyer):
-        mails = (email.message_from_bytes(file.read_bytes())
-                 for file in (self.folder / "mail").glob("*.eml"))
-        return len({mail["Message-ID"] for mail in mails
-                    if buyer.email in mail["To"] and mail["Subject"].startswith("Your ticket: ")})
+        return len({mail["Message-ID"] for mail in self.mails_to(buyer)
+                    if mail["Subject"].startswith("Your ticket: ")})
 
     def in_each_set(self, make, id_of=lambda made: made):
         """One of what `make` gives for each of the two replica sets."""

@@ -1,6 +1,5 @@
 """Operators' commands move replicas between real nodes, survive crashes and refuse unsafe moves."""
 import os
-import shutil
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -127,7 +126,7 @@ class Upgrade(PlacementCase):
     def upgraded_but_for_a_lost_node(self):
         (one, two, three), tickets = self.former_cluster()
         three.kill()
-        shutil.rmtree(three.data)
+        three.lose_disk()
         for node in (one, two):
             upgrade(node)
             eventually(node.is_ready)
@@ -264,7 +263,7 @@ class Repairs(PlacementCase):
         three.start()
         self.assertEqual(three.process.wait(60), 1)
         self.assertIn("holds only some shards", three.log.read_text())
-        shutil.rmtree(three.data)
+        three.lose_disk()
         three.start()
         eventually(lambda: one.cluster("replace", 3, *WAIT)[0] == 0)
         self.assertEqual(holdings(one), [9, 9, 9, 9])

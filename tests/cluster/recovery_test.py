@@ -98,7 +98,7 @@ class Force(PartialCase):
 
         for node in left + right[1:]:
             node.kill()
-            shutil.rmtree(node.data)
+            node.lose_disk()
             node.start()
             eventually(lambda: right[0].cluster("replace", node.number)[0] == 0)
         settle(*nodes)

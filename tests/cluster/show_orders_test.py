@@ -10,6 +10,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from loopback import Node, eventually, usher
+from node_process import ROOMY
 
 FAMILY = [{"name": "Adult", "price": 20}, {"name": "Child", "price": 7.5, "sharesWith": "Adult"}]
 
@@ -44,8 +45,8 @@ class ShowOrders(unittest.TestCase):
         stack = self.enterContext(ExitStack())
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.node = Node(stack, self.folder, 1)
-        self.node.settings.update({
-            "api.strict": "true", "orders.live_per_buyer_max": 4,
+        self.node.settings.update(ROOMY | {
+            "server.profile": "shop", "orders.live_per_buyer_max": 4,
             "mail.enabled": "true", "mail.folder": self.folder / "mail"})
         self.restart()
 

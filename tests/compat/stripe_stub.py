@@ -7,6 +7,7 @@ import contextlib
 import http.server
 import json
 import re
+import ssl
 import threading
 import time
 import urllib.parse
@@ -41,6 +42,7 @@ class Stripe:
         self.objects: dict[str, Any] = {}  # by ID. The charge of a payment is ch_PAYMENT.
         self.replies: dict[str, Reply] = {}  # by idempotency key
         self.lock = threading.RLock()
+        self.is_live = False
         # Until this is set, a search finds only the payments in `found`, only the charges in
         # `refund_status` are refunded, and the card `unanswered` gets no reply.
         self.is_decisive = False
@@ -54,7 +56,7 @@ class Stripe:
 
     def add(self, kind: str, **fields: Any) -> Any:
         with self.lock:
-            made = {"id": f"{kind[:2]}_{len(self.objects)}", "object": kind, "livemode": False,
+            made = {"id": f"{kind[:2]}_{len(self.objects)}", "object": kind, "livemode": self.is_live,
                     "created": int(time.time())} | fields
             self.objects[made["id"]] = made
             return made
@@ -161,8 +163,10 @@ class Stripe:
 
 
 @contextlib.contextmanager
-def serve_stripe() -> Iterator[Stripe]:
+def serve_stripe(live_tls: ssl.SSLContext | None = None) -> Iterator[Stripe]:
+    """A live account needs TLS. It refuses every key that has the word `revoked`."""
     stripe = Stripe()
+    stripe.is_live = live_tls is not None
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def log_message(self, format: str, *args: Any) -> None:
@@ -176,6 +180,8 @@ def serve_stripe() -> Iterator[Stripe]:
                 self.wfile.write(json.dumps(body).encode())
 
         def do_GET(self) -> None:
+            if "revoked" in self.headers.get("Authorization", ""):
+                return self.answer(401, {"error": {"type": "invalid_request_error"}})
             path, _, query = self.path.partition("?")
             with stripe.lock:
                 self.answer(*stripe.get(path, dict(urllib.parse.parse_qsl(query))))
@@ -187,10 +193,13 @@ def serve_stripe() -> Iterator[Stripe]:
                                          self.headers.get("Idempotency-Key", "")))
 
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        if live_tls:
+            server.socket = live_tls.wrap_socket(server.socket, server_side=True)
+        scheme = "https" if live_tls else "http"
         threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()
         stripe.settings = {
             "payments.gateway": "stripe_intents",
-            "payments.stripe_base_url": f"http://127.0.0.1:{server.server_port}",
+            "payments.stripe_base_url": f"{scheme}://127.0.0.1:{server.server_port}",
             "payments.settle_retry_min": "200ms", "payments.settle_retry_max": "200ms"}
         try:
             yield stripe

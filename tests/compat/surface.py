@@ -3,7 +3,7 @@ import hashlib
 import re
 from pathlib import Path
 
-from program import Node, Program
+from program import OPERATOR, Node, Program
 
 INSTALLED = ("actors/cluster", "actors/runtime", "base", "consensus", "http/front", "persistence",
              "service")
@@ -28,7 +28,8 @@ def routes(openapi: str) -> set[str]:
 def metrics(node: Node) -> set[str]:
     """Each metric name, and each pair of a metric and one of its label names."""
     found = set()
-    for name, labels in re.findall(r"^(\w+)(\{.*\})? ", node.get("/metrics").text, re.M):
+    text = node.get("/metrics", OPERATOR).text
+    for name, labels in re.findall(r"^(\w+)(\{.*\})? ", text, re.M):
         found |= {name} | {f"{name}{{{label}}}" for label in re.findall(r'(\w+)="', labels)}
     return found
 

@@ -152,8 +152,12 @@ def dashboard_expressions():
     return [target["expr"] for panel in dashboard["panels"] for target in panel.get("targets", [])]
 
 
+def metrics_of(address):
+    return fetch(address, "/metrics", headers={"Authorization": f"Bearer {OPERATOR}"})[1]
+
+
 def value_of(address, name):
-    _, text = fetch(address, "/metrics")
+    text = metrics_of(address)
     found = re.search("^" + re.escape(name) + r" (\S+)$", text, re.MULTILINE)
     check(found, f"{name} is not there")
     return float(found.group(1))
@@ -163,7 +167,7 @@ def metrics_of_a_moment(address):
     """Figures are read one after the other: those of commits belong together when there was none."""
     def between_commits():
         before = value_of(address, "usher_commits_total")
-        _, text = fetch(address, "/metrics")
+        text = metrics_of(address)
         return text if value_of(address, "usher_commits_total") == before else None
     return wait_for("a moment without commits", between_commits)
 
@@ -209,8 +213,8 @@ def metrics_in_cluster(binary, folder):
               "--set", "cluster.node=1") as address:
         # It answers before its links have shown themselves for the first time.
         wait_for("the link to the other node is measured",
-                 lambda: "usher_link_dropped_frames_total{" in fetch(address, "/metrics")[1])
-        return fetch(address, "/metrics")[1]
+                 lambda: "usher_link_dropped_frames_total{" in metrics_of(address))
+        return metrics_of(address)
 
 
 # No other nodes have them.
@@ -226,7 +230,7 @@ def test_metrics(binary, folder, _):
                              body={"subjects": ["ticket:*"]})
         check(status in (200, 201), f"a subscription: {status} {said}")
         wait_for("the subscription is measured",
-                 lambda: "usher_subscription_behind{" in fetch(address, "/metrics")[1])
+                 lambda: "usher_subscription_behind{" in metrics_of(address))
         text = metrics_of_a_moment(address)
     lines = [line for line in text.splitlines() if line and not line.startswith("#")]
     has_core = (Path(binary).parent / "libusher_raft.so").exists()
@@ -273,7 +277,6 @@ def test_metrics(binary, folder, _):
 def test_prometheus(binary, folder, _):
     need("prometheus", "promtool")
     run("promtool", "check", "rules", DEPLOY / "alerts.yml")
-    run("promtool", "check", "config", DEPLOY / "prometheus.yml")
     run("promtool", "test", "rules", SOURCE / "tests/deploy/alerts_test.yml")
     # Two of a cluster have all figures that there are; the first is looked at.
     first_nodes = ",".join(f"127.0.0.1:{free_port()}" for _ in range(2))
@@ -287,6 +290,8 @@ def test_prometheus(binary, folder, _):
         config = config.replace("127.0.0.1:3000", address.removeprefix("http://"))
         config = config.replace("15s", "1s").replace("alerts.yml", str(DEPLOY / "alerts.yml"))
         (folder / "prometheus.yml").write_text(config)
+        (folder / "usher-token").write_text(OPERATOR)
+        run("promtool", "check", "config", folder / "prometheus.yml")
         log = open(folder / "prometheus.log", "w")
         with child(["prometheus", f"--config.file={folder}/prometheus.yml",
                     f"--storage.tsdb.path={folder}/tsdb",
@@ -533,7 +538,8 @@ def run_alone(podman):
           "the program in the image runs")
     port = free_port()
     podman("run", "-d", "--name", name, "-p", f"127.0.0.1:{port}:3000",
-           "-e", f"USHER_OPERATOR_TOKEN={OPERATOR}", "usher")
+           "-e", f"USHER_OPERATOR_TOKEN={OPERATOR}", "usher",
+           "serve", "--data", "/var/lib/usher", "--listen", "0.0.0.0:3000", "--demo")
     address = f"http://127.0.0.1:{port}"
     try:
         wait_for("the node in the container answers", lambda: fetch(address, "/readyz")[0] == 200)
@@ -543,8 +549,8 @@ def run_alone(podman):
         check(podman("inspect", "-f", "{{.State.ExitCode}}", name).strip() == "0",
               "SIGTERM ends it with 0")
         podman("start", name)
-        wait_for("it starts again", lambda: "usher_feed_end" in fetch(address, "/metrics")[1])
-        check("usher_feed_end 0\n" not in fetch(address, "/metrics")[1], "its data is there")
+        wait_for("it starts again", lambda: "usher_feed_end" in metrics_of(address))
+        check("usher_feed_end 0\n" not in metrics_of(address), "its data is there")
     except AssertionError as error:
         subprocess.run([*podman.command, "logs", name], env=podman.environment, check=False)
         raise AssertionError(f"{error}\n{podman('ps', '--all')}") from error
@@ -557,11 +563,14 @@ def run_live_shop(podman, folder):
     secrets = {name: letter * 40 for name, letter in
                (("JWT_KEY", "j"), ("USHER_DATA_KEY", "d"), ("USHER_OPERATOR_TOKEN", "t"))}
     (folder / "environment").write_text(
-        "".join(f"{name}={value}\n" for name, value in secrets.items()) + "STRIPE_KEY=sk_live_x\n")
+        "".join(f"{name}={value}\n" for name, value in secrets.items()) +
+        "STRIPE_KEY=sk_live_x\nSTRIPE_WEBHOOK_SECRET=whsec_x\n")
     (folder / "production.toml").write_text(
-        (SOURCE / "config/production.toml").read_text().replace(
-            "[payments]\n", '[payments]\nstripe_base_url = "https://127.0.0.1:1"\n') +
-        '[archive]\nurl = "file:///var/lib/usher.archive"\n')
+        'server = {public_url = "https://tickets.example", trusted_proxies = ["127.0.0.1"]}\n'
+        'mail = {smtp_url = "smtp://127.0.0.1:1", from = "tickets@tickets.example"}\n'
+        'archive.url = "file:///var/lib/usher.archive"\n'
+        '[payments]\nstripe_base_url = "https://127.0.0.1:1"\ncurrency = "eur"\n'
+        'stripe_publishable_key = "pk_live_x"\n')
     (folder / "Caddyfile").write_text(
         (DEPLOY / "Caddyfile").read_text().replace("tickets.example.com", "localhost"))
     (folder / "compose.yml").write_text((DEPLOY / "compose/shop.yml").read_text().replace(
@@ -746,7 +755,8 @@ def pod_command(container, number, folder, links):
     own, command = links[number], container["command"] + container.get("args", [])
     here = {"/var/lib/usher": folder / f"usher-{number}", "/etc/usher": SOURCE / "config",
             "0.0.0.0:3000": "127.0.0.1:0", "0.0.0.0:4100": own, "$POD_NAME.usher-nodes:4100": own,
-            "PUT-YOURS-HERE": "pk_live_of0the0tests",
+            "key=PUT-YOURS-HERE": "key=pk_live_of0the0tests", "PUT-YOURS-HERE": "eur",
+            "mail.example.com:587": "127.0.0.1:1", "s3://BUCKET/PREFIX": f"file://{folder}/archive",
             **{f"usher-{other}.usher-nodes:4100": link for other, link in enumerate(links)}}
     for there, address in here.items():
         command = [word.replace(there, str(address)) for word in command]
@@ -785,8 +795,10 @@ def test_kubernetes(binary, folder, build):
     modules = build.parent / "kubernetes"
     if not (modules / "node_modules/kubernetes-types").is_dir():
         skip("there are no types of Kubernetes here")
-    variables = {"JWT_KEY": 32 * "k", "STRIPE_KEY": "sk_live_of_the_deploy_tests",
-                 "POD_NAME": "usher-1", "PATH": f"{binary.parent}:{os.environ['PATH']}"}
+    variables = {"JWT_KEY": 32 * "k", "POD_NAME": "usher-1",
+                 "PATH": f"{binary.parent}:{os.environ['PATH']}"}
+    live = {"STRIPE_KEY": "sk_live_of_the_deploy_tests", "STRIPE_WEBHOOK_SECRET": "whsec_x",
+            "USHER_DATA_KEY": 32 * "d"}
     for overlay in ["kind", "production"]:
         text = run("kubectl", "kustomize", DEPLOY / "kubernetes" / overlay)
         text += "---\n" + (DEPLOY / "kubernetes/repair.yaml").read_text()
@@ -794,13 +806,13 @@ def test_kubernetes(binary, folder, build):
         check_types(manifests, modules, folder)
         container = check_names(manifests)
         links = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-        no_probes = ["--set", "health.every=0s"] if overlay == "production" else []  # of the real Stripe
-        with serving(pod_command(container, 1, folder / overlay, links) + no_probes, variables) as address:
+        command = pod_command(container, 1, folder / overlay, links)
+        with serving([*command, "--set", "payments.stripe_base_url=https://127.0.0.1:1"],
+                     variables | (live if overlay == "production" else {})) as address:
             check(fetch(address, "/healthz")[0] == 200, "it is alive")
             status, why = fetch(address, "/readyz")
             check(status == 503 and "waiting for node 1, node 3" in why, why)
-            check(fetch(address, "/metrics")[0] == (401 if overlay == "production" else 200),
-                  "strangers see no figures")
+            check(fetch(address, "/metrics")[0] == 401, "strangers see no figures")
         if overlay == "kind":
             check_scaling(container, binary, folder / "scaled", variables)
 

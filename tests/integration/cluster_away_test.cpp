@@ -104,11 +104,14 @@ TEST_CASE("a node that was away while its cluster changed has everything when it
   }
 
   // The secret was changed meanwhile, as far as it knows.
+  const Arguments announce{"announce", shop.data(away), "--new-key", "JWT_KEY"};
+  REQUIRE(run_usher(announce).status == 0);
   shop.start(away, short_holds, {{"JWT_KEY", "the key of yesterday"}});
   CHECK(shop[away].logs("does not have the same key"));
   CHECK(shop.readiness(away).status == 503);
   shop.kill(away);
 
+  REQUIRE(run_usher(announce).status == 0);
   shop.start(away, short_holds, with_clock_ahead(day_s));
   REQUIRE(eventually([&] { return shop.readiness(away).status == 200; }));
   const std::set<std::string> all{known.tickets.begin(), known.tickets.end()};

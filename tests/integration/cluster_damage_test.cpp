@@ -81,7 +81,7 @@ TEST_CASE("a node that can't read its data leaves the shop to the others, until 
   CHECK_MESSAGE(again.err.find("usher cluster replace") != std::string::npos, again.err);
 
   // As that message says.
-  std::filesystem::remove_all(shop.data(damaged));
+  lose_disk(shop.data(damaged));
   shop.start(damaged, all_lead);
   REQUIRE(eventually([&] { return ask_cluster(shop[1], {"replace", "2"}).status == 0; }));
   CHECK(shop.becomes_ready());

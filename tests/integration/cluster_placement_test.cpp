@@ -162,7 +162,7 @@ TEST_CASE("a second disk is lost before the first new one has a vote: the last o
   REQUIRE(shop.becomes_ready());
   const auto ticket = Client{shop.port(1), "seller"}.offer();
   shop.kill(2);
-  std::filesystem::remove_all(shop.data(2));
+  lose_disk(shop.data(2));
   shop.start(2);
   REQUIRE(eventually([&] {
     ::kill(shop[2].pid(), SIGSTOP);
@@ -246,7 +246,7 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
   {
     const Crowd crowd{shop.port(2), 2, known};
     for (const int node : {1, 3}) {
-      std::filesystem::remove_all(shop.data(node));
+      lose_disk(shop.data(node));
       shop.start(node);
       REQUIRE(eventually(
           [&] { return ask_cluster(shop[2], {"replace", std::to_string(node)}).status == 0; }));

@@ -104,7 +104,7 @@ TEST_CASE("nodes of which one takes play money refuse each other") {
   Environment with_stripe = test_secrets();
   with_stripe.emplace_back("STRIPE_KEY", "sk_test_of_the_cluster_tests");
   shop.start(1);
-  shop.start(2, {"--set", "payments.gateway=stripe"}, with_stripe);
+  shop.start(2, {"--set", "payments.stripe_base_url=http://127.0.0.1:1"}, with_stripe);
   CHECK(shop[2].logs("node 1 has sandbox and node 2 has stripe as payments.gateway"));
 }
 
@@ -173,7 +173,7 @@ TEST_CASE("an existing shop becomes a cluster by one backup that is restored on 
   for (const int node : all_nodes) shop.start(node);
   CHECK(shop[3].logs("node 1 and node 3 do not hold the same data"));
   shop.kill(3);
-  std::filesystem::remove_all(shop.data(3));
+  lose_disk(shop.data(3));
   REQUIRE(run_usher({"restore", folder / "backups", shop.data(3)}).status == 0);
   shop.start(3);
   REQUIRE(shop.becomes_ready());
@@ -214,7 +214,7 @@ TEST_CASE("an existing shop becomes a cluster where it is, and others join it wh
   CHECK(Client{shop.port(3), "buyer"}.pay(order).status == 201);
 
   // With a new disk it founded a second cluster, and sold from an empty shop.
-  std::filesystem::remove_all(shop.data(1));
+  lose_disk(shop.data(1));
   shop.start(1);
   REQUIRE(shop[1].logs("the store of node 1 is not the one that the cluster knows"));
   std::this_thread::sleep_for(std::chrono::seconds{3});  // it would have by now
@@ -233,7 +233,7 @@ TEST_CASE("first nodes that have all lost their disks found no second shop besid
   REQUIRE(shop.becomes_ready());
   for (const int node : {1, 2}) {
     shop.kill(node);
-    std::filesystem::remove_all(shop.data(node));
+    lose_disk(shop.data(node));
   }
   for (const int node : {1, 2}) shop.start(node);
   REQUIRE(shop[1].logs("the store of node 1 is not the one that the cluster knows"));
@@ -300,7 +300,7 @@ TEST_CASE("an old copy of a data directory is refused, and the right one is take
   // A service manager started it again and again, and some time it was believed.
   const auto again = refused_start(shop.data(3), shop.part_of(3));
   CHECK_MESSAGE(again.err.find("an earlier start found") != std::string::npos, again.err);
-  std::filesystem::remove_all(shop.data(3));
+  lose_disk(shop.data(3));
   std::filesystem::rename(folder / "right", shop.data(3));
   shop.start(3);
   REQUIRE(shop.becomes_ready());
@@ -370,7 +370,7 @@ TEST_CASE("a lost disk is replaced while the others sell") {
     CHECK(refused.err.find("node 3 is connected") != std::string::npos);
   }
   shop.kill(3);
-  std::filesystem::remove_all(shop.data(3));
+  lose_disk(shop.data(3));
   shop.start(3);
   CHECK(eventually([&] { return ask({"replace", "3"}).status == 0; }));
   const auto order = Client{shop.port(1), "buyer"}.reserve(ticket);
@@ -654,7 +654,7 @@ TEST_CASE("a new disk learns how far subscriptions got, and streams go on there 
   REQUIRE(all.size() == 20);
 
   shop.kill(3);
-  std::filesystem::remove_all(shop.data(3));
+  lose_disk(shop.data(3));
   for (const int node : {1, 2}) {  // whoever starts has kept nothing for others
     shop.kill(node);
     shop.start(node);

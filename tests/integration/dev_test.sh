@@ -164,7 +164,7 @@ wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
 
 # It waited for a node that had lost its disk, and said nothing; or only of the first, which waits for those.
-rm -r "$odd"/data-cluster/node-[23]/data
+rm -r "$odd"/data-cluster/node-[23]/data{,.made}
 LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster >log 2>&1 &
 node=$!
 cluster_says 'node 2 is not ready.*usher cluster replace 2'

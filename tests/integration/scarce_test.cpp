@@ -145,14 +145,14 @@ TEST_CASE("a data directory that is deleted under the node is noticed, written t
     }
     CHECK_FALSE(fs::exists(data));
 
-    const auto refused =
-        run_usher({"serve", "--data", data, "--listen", "127.0.0.1:0", "--expect-data"});
+    const auto refused = run_usher({"serve", "--data", data, "--listen", "127.0.0.1:0"});
     CHECK(refused.status == 1);
+    CHECK(refused.err.find("one was served from there before") != std::string::npos);
     CHECK(refused.err.find("there is no store in " + data.string()) != std::string::npos);
     CHECK_FALSE(fs::exists(data));
 
+    lose_disk(data);
     ServerProcess server{data};
-    CHECK(server.log().find("one was served from there before") != std::string::npos);
     server.terminate();
     CHECK(server.wait() == 0);
   }

@@ -268,9 +268,10 @@ TEST_CASE("no path leads out of the page's folder") {
 
 TEST_CASE("every answer tells browsers to be careful, and sign-ins can be slowed down") {
   const TempDir folder;
-  const ServerProcess server{folder / "data",
-                             {"--set", "rate.signins_per_minute_per_client=5", "--set",
-                              "auth.cookie_secure=true", "--set", "auth.cookie_samesite=lax"}};
+  const ServerProcess server{
+      folder / "data",
+      {"--set", "rate.signins_per_minute_per_client=5", "--set",
+       "server.public_url=https://tickets.example", "--set", "auth.cookie_samesite=lax"}};
   Client client{server.port()};
   const auto answer = client.get("/api/tickets");
   CHECK(answer.header("x-content-type-options") == "nosniff");

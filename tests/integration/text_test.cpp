@@ -40,7 +40,7 @@ std::filesystem::path unpacked(const TempDir& folder) {
 }
 
 // What other profiles than the course's insist on.
-const Arguments readable_titles{"--set", "tickets.titles=readable"};
+const Arguments readable_titles{"--set", "server.profile=shop"};
 
 }  // namespace
 

@@ -167,7 +167,8 @@ class WhenDue(LedgerShop):
                        "payments.holding_limit": "2s"}
 
     def metric(self, name):
-        return float(re.search(rf"(?m)^usher_{name} (\S+)", self.node.get("/metrics").text)[1])
+        text = self.node.get("/metrics", self.operator.headers).text
+        return float(re.search(rf"(?m)^usher_{name} (\S+)", text)[1])
 
     def test_the_operator_is_warned_of_disputes_debts_and_the_holding_limit(self):
         [ticket] = self.book(self.ann, card="createDispute")

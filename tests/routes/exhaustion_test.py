@@ -15,7 +15,7 @@ FLOOR = {"name": category(0), "price": 20, "capacity": 250_000}
 
 class Exhaustion(RouteCase):
     def inventory_bytes(self):
-        text = self.node.get("/metrics").text
+        text = self.node.get("/metrics", OPERATOR).text
         return float(re.search(r"^usher_inventory_bytes (\S+)", text, re.M)[1])
 
     def test_large_shows_stay_within_the_inventory_budget(self):

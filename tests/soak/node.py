@@ -37,6 +37,8 @@ LIMITS = {
     "orders.lifetime": "10s",
     "rate.signins_per_minute_per_client": "1000000",
     "rate.signups_per_minute_per_client": "1000000",
+    "rate.requests_per_second_per_client": "1000000",
+    "orders.repeated_holds_max": "1000",
     "log.access": "false",
     # A gateway that answers with poison a good part of the time: gateway.py.
     "payments.gateway": "stripe",

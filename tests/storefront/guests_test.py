@@ -48,9 +48,14 @@ class Guests(GuestShop):
 
     def test_a_link_outlasts_a_new_session_key(self):
         tickets = self.guest.book(self.show)
-        self.addCleanup(self.restart)
-        with mock.patch.dict(SECRETS, JWT_KEY="another-key-that-ends-all-the-sessions"):
+
+        def restart_with_new_key():
+            self.program.run("announce", "data", "--new-key", "JWT_KEY")
             self.restart()
+
+        self.addCleanup(restart_with_new_key)
+        with mock.patch.dict(SECRETS, JWT_KEY="another-key-that-ends-all-the-sessions"):
+            restart_with_new_key()
         self.assertEqual(self.ann.tries("GET", "orders"), "401 not_authorized")
         self.assertEqual(self.guest.does("GET", f"{self.guest.order}/tickets"), tickets)
 

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Visitor } from './support/browser';
 import { type Client, password } from './support/client';
 import { withNode } from './support/house';
+import { operator_token } from './support/node';
 
 const house = withNode();
 
@@ -11,7 +12,7 @@ const tabs_count = 12; // twice as many as a browser has connections to one node
 
 /** A figure of the node's, the sum over its labels. */
 async function figure(name: string): Promise<number> {
-  const text = await (await fetch(`${house.url}/metrics`)).text();
+  const text = await (await fetch(`${house.url}/metrics`, { headers: { Authorization: `Bearer ${operator_token}` } })).text();
   const values = text.split('\n').filter((line) => line.startsWith(`${name} `) || line.startsWith(`${name}{`));
   return values.reduce((sum, line) => sum + Number(line.slice(line.lastIndexOf(' '))), 0);
 }

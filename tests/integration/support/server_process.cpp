@@ -150,6 +150,12 @@ Finished run_usher(const Arguments& arguments, const Environment& environment,
           content_of(folder / "err")};
 }
 
+void lose_disk(const std::filesystem::path& data) {
+  std::filesystem::remove_all(data);
+  const Finished announced = run_usher({"announce", data, "--empty"});
+  if (announced.status != 0) throw std::runtime_error(announced.err);
+}
+
 bool are_clusters_of_one() { return std::getenv("USHER_TEST_CLUSTER_OF_ONE") != nullptr; }
 
 ServerProcess::ServerProcess(std::filesystem::path data, Arguments more,

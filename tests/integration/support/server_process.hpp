@@ -53,6 +53,8 @@ struct Finished {
 [[nodiscard]] Finished run_usher(const Arguments& arguments,
                                  const Environment& environment = test_secrets(),
                                  const std::filesystem::path& out = {});
+// Deletes a data directory, and announces that as the operator of a node with a new disk does.
+void lose_disk(const std::filesystem::path& data);
 
 // Whether each node that is started here founds a cluster of one, whose log is raft's
 // (docs/internals/testing.md): by the environment.
