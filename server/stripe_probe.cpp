@@ -56,7 +56,6 @@ bool StripeProbe::run(bool is_thorough, http::HealthList& list) {
   }
   list.push_back({"stripe", ok, "Stripe accepts STRIPE_KEY."});
   const bool has_webhook = find_webhook(list);
-  if (config_.payments.gateway != "stripe_intents") return false;
   const bool pays = is_thorough || !payment_ || payment_->status == warning;
   if (pays) payment_ = try_payment();
   list.push_back(*payment_);

@@ -16,7 +16,7 @@
 namespace usher::cli {
 
 std::vector<Agreement> agreements_of(const Config& config, const Secrets& secrets) {
-  // Both Stripe gateways can finish each other's payments, so nodes can switch one at a time.
+  // Nodes of release 0.5.0 compare this name.
   const std::string provider = config.payments.uses_stripe() ? "stripe" : "sandbox";
   const std::string currency = label_of(currency_of(config)).substr(label_prefix.size());
   std::vector<Agreement> all = {{"payments.currency", currency},

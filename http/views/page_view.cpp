@@ -1,6 +1,5 @@
 #include "http/views/page_view.hpp"
 
-#include "actors/market/core/codec.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {
@@ -24,10 +23,7 @@ std::string config_json(const RouteOptions& options) {
     };
     json.field("currency", options.currency().code);
     json.field("currencyDecimals", options.currency().decimals);
-    // During a rolling upgrade only card tokens can be charged, so the page must send those.
-    const bool needs_tokens =
-        options.gateway == "stripe_intents" && !all_nodes_read_payment_terms();
-    json.field("gateway", needs_tokens ? std::string{"stripe"} : options.gateway);
+    json.field("gateway", options.gateway);
     json.field("stripePublishableKey", options.stripe_publishable_key);
     if (options.connect) {
       json.field("connect", true);

@@ -21,33 +21,31 @@ Config with_gateway(const char* gateway) {
 
 }  // namespace
 
-TEST_CASE("calls are paced at Stripe's default limits, and the charges gateway only on request") {
+TEST_CASE("calls are paced at Stripe's default limits, or at the rate that is set") {
   const auto rates = [](const Config& config, const char* key) {
     return cli::make_gateway(config, {{}, key, {}})->rates();
   };
   CHECK(rates(with_gateway("stripe_intents"), "sk_live_1").per_endpoint == 25);
   CHECK(rates(with_gateway("stripe_intents"), "sk_live_1").total == 100);
   CHECK(rates(with_gateway("stripe_intents"), "sk_test_1").total == 25);
-  Config charges = with_gateway("stripe");
-  CHECK(rates(charges, "sk_live_1").per_endpoint == 0);
-  charges.payments.calls_per_second = 40;
-  CHECK(rates(charges, "sk_live_1").per_endpoint == 40);
+  Config raised = with_gateway("stripe_intents");
+  raised.payments.calls_per_second = 40;
+  CHECK(rates(raised, "sk_live_1").per_endpoint == 40);
 }
 
-TEST_CASE("a cluster can switch from charges to intents one node at a time") {
+TEST_CASE("the nodes of a cluster agree on the provider, under its name in earlier releases") {
   const auto agreed = [](const char* gateway) {
     return cli::agreements_of(with_gateway(gateway), {}).at(1).value;
   };
-  CHECK(agreed("stripe_intents") == agreed("stripe"));
-  CHECK(agreed("sandbox") != agreed("stripe"));
+  CHECK(agreed("stripe_intents") == "stripe");
+  CHECK(agreed("sandbox") == "sandbox");
 }
 
-TEST_CASE("the deprecated gateway and an estimated minimum price are warned about") {
+TEST_CASE("an estimated minimum price is warned about") {
   Config config = with_gateway("stripe_intents");
   CHECK(cli::payment_warnings(config).empty());
   config.payments.currency = "vnd";
   CHECK(cli::payment_warnings(config).size() == 1);
-  CHECK(cli::payment_warnings(with_gateway("stripe")).size() == 1);
 }
 
 TEST_CASE("payouts are held only with Connect") {
@@ -69,13 +67,11 @@ TEST_CASE("the default highest price follows the currency") {
         999'999'999'999);
 }
 
-TEST_CASE("a fee needs payouts, and payouts need intents") {
-  Config config = with_gateway("stripe");
+TEST_CASE("a fee needs payouts") {
+  Config config = with_gateway("stripe_intents");
   config.payments.platform_fee_basis_points = 500;
   CHECK(check(config).at(0).key == "payments.platform_fee_basis_points");
   config.payments.connect = true;
-  CHECK(check(config).at(0).key == "payments.connect");
-  config.payments.gateway = "stripe_intents";
   CHECK(check(config).empty());
 }
 

@@ -120,8 +120,7 @@ TEST_CASE("an impossible value is an error that names key, value and what is all
   CHECK(complaint("[orders]\nlifetime = \"15 minutes\"") ==
         "usher.toml:2: orders.lifetime = '15 minutes': allowed: a duration from 100ms to 30d");
   CHECK(complaint("[payments]\ngateway = \"paypal\"") ==
-        "usher.toml:2: payments.gateway = 'paypal': allowed: auto, sandbox, stripe_intents or "
-        "stripe");
+        "usher.toml:2: payments.gateway = 'paypal': allowed: auto, sandbox or stripe_intents");
   CHECK(complaint("[auth]\ncookie_samesite = \"none\"") ==
         "usher.toml:2: auth.cookie_samesite = 'none': allowed: lax or strict");
 }

@@ -161,13 +161,13 @@ TEST_CASE("the operator makes a backup of the running node") {
 
 TEST_CASE("the configuration is what a web client has to know, and no secret") {
   auto options = course_options();
-  options.gateway = "stripe";
+  options.gateway = "stripe_intents";
   options.stripe_publishable_key = "pk_test_1";
   ApiClient api{options};
   const auto config = api.get("/api/config");
   CHECK(config.json() == Json{{"currency", "usd"},
                               {"currencyDecimals", 2},
-                              {"gateway", "stripe"},
+                              {"gateway", "stripe_intents"},
                               {"stripePublishableKey", "pk_test_1"},
                               {"orderLifetimeMs", 900000},
                               {"priceMin", 0.01},

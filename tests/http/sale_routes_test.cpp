@@ -182,16 +182,6 @@ TEST_CASE("the export marks test payments and leaves their data unchanged") {
   CHECK_FALSE(is_marked(PaymentMode::unrecorded, "ch_1"));
 }
 
-TEST_CASE("the page sends card tokens until every node can use intents") {
-  auto options = strict_options();
-  options.gateway = "stripe_intents";
-  const auto before = cluster_version.exchange(11);
-  CHECK(Json::parse(http::config_json(options)).at("gateway") == "stripe");
-  cluster_version = 12;
-  CHECK(Json::parse(http::config_json(options)).at("gateway") == "stripe_intents");
-  cluster_version = before;
-}
-
 TEST_CASE_FIXTURE(PaidOrder, "one user's syncs are limited, and others are not affected") {
   const auto sync_as = [&](const char* who) {
     return api.send("POST", path + "/payment/sync", "{}", {api.as(who)}).status;

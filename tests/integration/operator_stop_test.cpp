@@ -88,7 +88,7 @@ class Hanging {
  public:
   Hanging(const TempDir& folder, const std::string& shutdown_time)
       : server_(folder / "data",
-                {"--set", "payments.gateway=stripe", "--set",
+                {"--set", "payments.gateway=stripe_intents", "--set",
                  "payments.stripe_base_url=http://" + gateway_.address(), "--set",
                  "payments.stripe_timeout=5m", "--set", "actors.job_time_max=20m", "--set",
                  "payments.wait=10m", "--set", "server.shutdown_time=" + shutdown_time},

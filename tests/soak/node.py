@@ -41,7 +41,6 @@ LIMITS = {
     "orders.repeated_holds_max": "1000",
     "log.access": "false",
     # A gateway that answers with poison a good part of the time: gateway.py.
-    "payments.gateway": "stripe",
     "payments.workers": str(POOL_WORKERS),
     "payments.declines_per_buyer_max": "10000",
     "payments.declines_per_address_max": "10000",
@@ -50,7 +49,6 @@ LIMITS = {
     "payments.wait": "2s",
     "payments.settle_retry_min": "100ms",
     "payments.settle_retry_max": "1s",
-    "payments.look_up_after": "2s",
 }
 GAUGES = ["usher_asks_in_flight", "usher_append_queue", "usher_reader_queue",
           "usher_password_queue", "usher_gateway_queue", "usher_connections", "usher_streams",

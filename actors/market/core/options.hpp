@@ -26,15 +26,7 @@ struct MarketOptions : RuntimeOptions {
   std::size_t gateway_queue_max = 100'000;  // of each queue (call_scheduler.hpp)
   std::size_t payments_awaited_max =
       2'048;  // by OrderService::pay; further ones are answered at once
-  // A payment without an outcome is asked for again under its key, which the gateway forgets; from
-  // `look_up_after_ms` on it is looked up first, and after the key's life it is only looked up.
-  DurationMs look_up_after_ms = 60'000;
-  DurationMs gateway_key_life_ms = 23 * 3'600'000;
-  // How long a charge may be missing from what the gateway says of its charges: so long after the
-  // last attempt "nothing known" means that nothing was charged.
-  DurationMs look_up_lag_ms = 3'600'000;
-  // A payment that was asked about for so long in vain holds its order no longer: at once when the
-  // gateway does answer, else from the order's deadline on.
+  // A payment without progress for so long holds its order only until the deadline.
   DurationMs let_go_after_ms = 2 * 60'000;
   DurationMs challenge_ms = 10 * 60'000;        // the least time for a 3-D Secure challenge
   bool payouts = false;                         // pay sellers through their payout accounts

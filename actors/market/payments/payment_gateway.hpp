@@ -122,9 +122,6 @@ struct StripeOptions {
   Currency currency = usd;
   DurationMs timeout_ms = 10'000;  // of one call, from the look-up of the name to its last byte
   std::string ca_file;             // empty: the system's certificates
-  int attempts_max = 3;  // of one request, with backoff; then Unknown, and the reminder goes on
-  DurationMs backoff_ms = 200;
-  bool uses_intents = false;  // for new payments; those already started keep their API
   std::vector<std::string> methods = {"card"};  // that a confirmation token may use
   std::string public_url = {};  // where a bank sends the buyer back to; empty: as the token says
   GatewayRates rates;

@@ -9,12 +9,11 @@ import { type CardForm, mountCard, mountPayment } from './stripe';
 
 interface Props {
   publishableKey: string;
-  usesIntents: boolean;
   total: number;
   onReady: (form: CardForm | null) => void;
 }
 
-export function StripeCard({ publishableKey, usesIntents, total, onReady }: Props) {
+export function StripeCard({ publishableKey, total, onReady }: Props) {
   const target = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'loading' | 'ready' | 'failed'>('loading');
   const [attempt, setAttempt] = useState(0);
@@ -30,7 +29,7 @@ export function StripeCard({ publishableKey, usesIntents, total, onReady }: Prop
     let gone = false;
     const element = target.current;
     if (!element) return;
-    const mounting = methods ? mountPayment(publishableKey, element, total, { code, decimals }, methods) : mountCard(publishableKey, usesIntents, element, email);
+    const mounting = methods ? mountPayment(publishableKey, element, total, { code, decimals }, methods) : mountCard(publishableKey, element, email);
     mounting.then(
       (mounted) => {
         if (gone) return mounted.remove();
@@ -45,7 +44,7 @@ export function StripeCard({ publishableKey, usesIntents, total, onReady }: Prop
       form?.remove();
       ready.current(null);
     };
-  }, [publishableKey, usesIntents, email, attempt, methods, total, code, decimals]);
+  }, [publishableKey, email, attempt, methods, total, code, decimals]);
 
   const again = () => {
     setState('loading');

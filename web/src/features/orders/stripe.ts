@@ -4,11 +4,11 @@ import type { Currency } from '@/lib/format';
 
 let loading: Promise<void> | null = null;
 
-function load(usesIntents: boolean): Promise<void> {
+function load(): Promise<void> {
   loading ??= new Promise<void>((resolve, reject) => {
     const script = document.createElement('script');
     // The same release as the server's Stripe-Version.
-    script.src = usesIntents ? 'https://js.stripe.com/endive/stripe.js' : 'https://js.stripe.com/v3/';
+    script.src = 'https://js.stripe.com/endive/stripe.js';
     script.onload = () => resolve();
     script.onerror = () => {
       loading = null; // the next try loads it again
@@ -20,15 +20,15 @@ function load(usesIntents: boolean): Promise<void> {
   return loading;
 }
 
-async function connect(key: string, usesIntents: boolean): Promise<Stripe> {
-  if (!window.Stripe) await load(usesIntents);
+async function connect(key: string): Promise<Stripe> {
+  if (!window.Stripe) await load();
   if (!window.Stripe) throw new Error('Stripe.js');
   return window.Stripe(key, { locale: document.documentElement.lang as StripeElementLocale });
 }
 
 /** Shows the bank's dialog until it closes, or leaves for the bank's page. Only the server decides whether the order is paid. */
 export async function runChallenge(key: string, clientSecret: string): Promise<void> {
-  const { error } = await (await connect(key, true)).handleNextAction({ clientSecret });
+  const { error } = await (await connect(key)).handleNextAction({ clientSecret });
   if (error) throw new Error(error.message);
 }
 
@@ -53,7 +53,7 @@ const stripe_decimals: Record<string, number> = { isk: 2, ugx: 2, mga: 0 };
 
 /** The Payment Element, which offers wallets and banks as well as cards. */
 export async function mountPayment(key: string, target: HTMLElement, total: number, { code, decimals }: Currency, methods: string[]): Promise<CardForm> {
-  const stripe = await connect(key, true);
+  const stripe = await connect(key);
   const look = () => ({ appearance: { theme: getComputedStyle(target).colorScheme === 'dark' ? 'night' : 'stripe' } }) as const;
   const amount = Math.round(total * 10 ** (stripe_decimals[code] ?? decimals));
   const elements = stripe.elements({ mode: 'payment', amount, currency: code, allowedPaymentMethodTypes: methods, captureMethod: 'automatic', ...look() });
@@ -76,8 +76,8 @@ export async function mountPayment(key: string, target: HTMLElement, total: numb
 }
 
 /** With `email`, the buyer can be told of a refund even if a restore loses the account. */
-export async function mountCard(key: string, usesIntents: boolean, target: HTMLElement, email?: string): Promise<CardForm> {
-  const stripe = await connect(key, usesIntents);
+export async function mountCard(key: string, target: HTMLElement, email?: string): Promise<CardForm> {
+  const stripe = await connect(key);
   // As the page is lit, which may change while somebody types.
   const style = () => {
     const { color, fontFamily } = getComputedStyle(target);
@@ -88,14 +88,9 @@ export async function mountCard(key: string, usesIntents: boolean, target: HTMLE
   const stopWatching = watchTheme(() => card.update(style()));
   return {
     async tokenize() {
-      if (usesIntents) {
-        const { paymentMethod, error } = await stripe.createPaymentMethod({ type: 'card', card, billing_details: { email } });
-        if (!paymentMethod) throw new Error(error?.message ?? '');
-        return paymentMethod.id;
-      }
-      const { token, error } = await stripe.createToken(card);
-      if (!token) throw new Error(error?.message ?? '');
-      return token.id;
+      const { paymentMethod, error } = await stripe.createPaymentMethod({ type: 'card', card, billing_details: { email } });
+      if (!paymentMethod) throw new Error(error?.message ?? '');
+      return paymentMethod.id;
     },
     remove() {
       stopWatching();

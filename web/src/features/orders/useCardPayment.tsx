@@ -104,12 +104,7 @@ export function useCardPayment({
         )}
         {needsCard && stripeKey && (
           <Suspense fallback={null}>
-            <StripeCard
-              publishableKey={stripeKey}
-              usesIntents={gateway === 'stripe_intents'}
-              total={due}
-              onReady={setCardForm}
-            />
+            <StripeCard publishableKey={stripeKey} total={due} onReady={setCardForm} />
           </Suspense>
         )}
         <div className={css.payNow}>
