@@ -309,8 +309,6 @@ Errors check(const Config& config) {
        "less than 65536 while accounts.scrypt_r is 1");
   must(config.payments.settle_retry_ms_min <= config.payments.settle_retry_ms_max,
        "payments.settle_retry_min", "at most payments.settle_retry_max");
-  must(!config.payments.connect || config.payments.gateway != "stripe", "payments.connect",
-       "false while payments.gateway is stripe: payouts need stripe_intents");
   must(!config.payments.connect || !config.accounts.single_venue, "payments.connect",
        "false while accounts.single_venue is true: a venue is paid through its own Stripe account");
   must(config.payments.connect || config.payments.platform_fee_basis_points == 0,

@@ -99,7 +99,7 @@ struct ShowSettings {
   std::size_t inventory_bytes_max = 256 << 20;
 };
 
-// Of one request to Stripe, one after the other; then its outcome is unknown.
+// The requests to Stripe that one job usually makes at most, one after the other.
 inline constexpr int stripe_attempts_max = 3;
 
 struct PaymentSettings {
@@ -116,13 +116,10 @@ struct PaymentSettings {
   std::int64_t settle_retry_ms_max = 60'000;
   std::int64_t wait_ms = 20'000;
   std::size_t waiting_max = 2'048;
-  std::int64_t look_up_after_ms = 60'000;
-  std::int64_t look_up_lag_ms = 3'600'000;
   std::int64_t let_go_after_ms = 2 * 60'000;
-  std::int64_t gateway_key_life_ms = 23LL * 3'600'000;
   std::size_t amount_minor_min = 0;  // 0: what the gateway documents
   std::string stripe_ca_file;
-  std::int64_t calls_per_second = 0;  // 0: depends on the gateway
+  std::int64_t calls_per_second = 0;  // 0: Stripe's default
   std::int64_t challenge_time_ms = 10 * 60'000;
   std::int64_t webhook_tolerance_ms = 5 * 60'000;
   bool connect = false;

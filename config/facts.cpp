@@ -53,7 +53,7 @@ struct Requirements {
                 config.actors.job_time_ms_max,
             "payments.stripe_timeout",
             "must be short enough that " + std::to_string(stripe_attempts_max) +
-                " attempts plus 1s of backoff fit into actors.job_time_max");
+                " requests plus 1s fit into actors.job_time_max");
   }
 
   void of_every_shop() {

@@ -8,6 +8,7 @@ namespace usher {
 std::optional<std::string> advice_on_retired(std::string_view key) {
   constexpr std::string_view always_on = "This guard is always on";
   constexpr std::string_view course = "For the course's clients, use config/course.toml";
+  constexpr std::string_view no_charges = "No payment uses the Charges API";
   static const std::map<std::string_view, std::string_view> retired{
       {"accounts.invitation_needs_address", always_on},
       {"accounts.refuse_common_passwords", always_on},
@@ -18,7 +19,10 @@ std::optional<std::string> advice_on_retired(std::string_view key) {
       {"auth.cookie_secure", "Cookies are Secure if server.public_url has https"},
       {"journal.append_queue_max", "Its name is now actors.asks_in_flight_max"},
       {"payments.amounts", course},
+      {"payments.gateway_key_life", no_charges},
       {"payments.hold_payouts", "Proceeds are always held"},
+      {"payments.look_up_after", no_charges},
+      {"payments.look_up_lag", no_charges},
       {"rate.count_by_proof", always_on},
       {"tickets.titles", course},
       {"tickets.transfer_needs_confirmation", always_on}};

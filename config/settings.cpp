@@ -223,7 +223,7 @@ std::vector<Setting> all_settings() {
             "recently are read from disk again when needed."),
 
       choice(
-          SETTING(payments, gateway), {"auto", "sandbox", "stripe_intents", "stripe"},
+          SETTING(payments, gateway), {"auto", "sandbox", "stripe_intents"},
           "auto: Stripe if STRIPE_KEY is set, and otherwise the sandbox, which accepts test cards "
           "and moves no money. With another value, the start fails unless the key agrees."),
       text(SETTING(payments, currency), is_currency,
@@ -266,19 +266,9 @@ std::vector<Setting> all_settings() {
             "Maximum requests waiting for a payment outcome. Further payments still start, but get "
             "503 immediately. Keep this well below limits.requests_in_flight_max so that a slow "
             "gateway cannot starve other requests."),
-      duration(SETTING(payments, look_up_after_ms), 0, day,
-               "After this long without an outcome, a payment is looked up at the gateway "
-               "before it is repeated."),
-      duration(SETTING(payments, look_up_lag_ms), 10, 7 * day,
-               "How long a charge may take to show up in the gateway's search. If nothing is "
-               "found this long after the last attempt, nothing was charged."),
       duration(SETTING(payments, let_go_after_ms), 10, 365 * day,
-               "After this long without an outcome, a payment releases its ticket: immediately if "
-               "the gateway responds inconclusively, otherwise when the order expires. A charge "
-               "found later is refunded."),
-      duration(SETTING(payments, gateway_key_life_ms), 10, 365 * day,
-               "How long the gateway retains an idempotency key, minus a margin for clock skew. "
-               "Older payments are never retried, only looked up or settled manually."),
+               "After this long without progress, a payment releases its ticket when the order "
+               "expires. Money that arrives later is refunded."),
       count(SETTING(payments, amount_minor_min), 0, 9'007'199'254'740'991,
             "Minimum price, in the currency's smallest unit. 0: "
             "the gateway's documented minimum for the currency."),
@@ -286,8 +276,7 @@ std::vector<Setting> all_settings() {
            "Certificates to trust for payments.stripe_base_url. Empty: the system's."),
       count(SETTING(payments, calls_per_second), 0, 1'000'000,
             "Stripe's rate limit per endpoint, shared by all nodes. All endpoints together get "
-            "four times this, or just this with a test key. 0: 25 for stripe_intents, no limit for "
-            "stripe."),
+            "four times this, or just this with a test key. 0: 25."),
       duration(
           SETTING(payments, challenge_time_ms), 100, hour,
           "Time that a buyer gets for a 3-D Secure challenge, even past the order's deadline."),

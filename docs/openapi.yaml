@@ -9836,7 +9836,7 @@ components:
       required: [currency, payouts, live, test, transfers]
       properties:
         currency: {type: string}
-        payouts: {type: string, enum: ['off', direct, held], description: "How new sales are paid out. `direct`: with each payment. `held`: after `payoutDelayMs`."}
+        payouts: {type: string, enum: ['off', held], description: "How new sales are paid out. `held`: after `payoutDelayMs`."}
         payoutDelayMs: {type: integer, format: int64, description: "Present with `held`. Counted from the show's end, or from a standalone sale."}
         live: {$ref: '#/components/schemas/PayeeBalance'}
         test: {$ref: '#/components/schemas/PayeeBalance'}
@@ -10542,7 +10542,7 @@ components:
           type: integer
           enum: [0, 2, 3]
           description: How many decimals the currency has (ISO 4217), and so a price may have.
-        gateway: {type: string, enum: [sandbox, stripe_intents, stripe]}
+        gateway: {type: string, enum: [sandbox, stripe_intents]}
         connect: {type: boolean, description: Present if sellers are paid through payout accounts.}
         singleVenue: {type: boolean, description: Present if the shop sells only the shows of one venue.}
         sellersNeedApproval: {type: boolean, description: Present if the operator has to approve sellers.}

@@ -74,10 +74,7 @@ MarketOptions runtime_options(const Config& config) {
   options.gateway_workers = config.payments.workers;
   options.gateway_queue_max = config.payments.queue_max;
   options.payments_awaited_max = config.payments.waiting_max;
-  options.look_up_after_ms = config.payments.look_up_after_ms;
-  options.look_up_lag_ms = config.payments.look_up_lag_ms;
   options.let_go_after_ms = config.payments.let_go_after_ms;
-  options.gateway_key_life_ms = config.payments.gateway_key_life_ms;
   options.challenge_ms = config.payments.challenge_time_ms;
   options.payouts = config.payments.connect;
   options.fee_basis_points = config.payments.platform_fee_basis_points;
@@ -294,16 +291,14 @@ std::unique_ptr<PaymentGateway> make_gateway(const Config& config, const Secrets
   options.secret_key = secrets.stripe_key.value_or("");
   options.currency = currency_of(config);
   options.timeout_ms = config.payments.stripe_timeout_ms;
-  options.attempts_max = stripe_attempts_max;
   options.ca_file = config.payments.stripe_ca_file;
-  options.uses_intents = config.payments.gateway == "stripe_intents";
   options.methods = payment_methods(config.payments.methods);
   if (!config.server.public_url.empty())
     options.public_url = completed_url(config.server.public_url);
   // Stripe's defaults: 25 calls a second per endpoint, and 100 per account (25 in test mode).
   constexpr std::int64_t default_rate = 25, live_account_factor = 4;
   std::int64_t rate = config.payments.calls_per_second;
-  if (rate == 0 && options.uses_intents) rate = default_rate;
+  if (rate == 0) rate = default_rate;
   const bool is_live = stripe_mode(options.secret_key) == PaymentMode::live;
   options.rates = {rate, is_live ? live_account_factor * rate : rate};
   return make_stripe_gateway(std::move(options));
@@ -312,10 +307,6 @@ std::unique_ptr<PaymentGateway> make_gateway(const Config& config, const Secrets
 std::vector<std::string> payment_warnings(const Config& config) {
   const PaymentSettings& payments = config.payments;
   std::vector<std::string> warnings;
-  if (payments.gateway == "stripe")
-    warnings.emplace_back(
-        "payments.gateway = stripe is deprecated, because Stripe is retiring the Charges API; use "
-        "stripe_intents");
   if (payments.uses_stripe() && !config.is_course() && payments.amount_minor_min == 0 &&
       !has_stripe_minimum(currency_of(config)))
     warnings.push_back("Stripe's minimum charge in " + payments.currency +

@@ -87,7 +87,7 @@ TEST_CASE("a balance shows the newest transfers, and a refusal while it lasts") 
   const auto balance = [&] {
     return Json::parse(http::balance_json(months, payouts, {true}, usd));
   };
-  CHECK(balance().at("payouts") == "direct");
+  CHECK(balance().at("payouts") == "held");
   CHECK(balance().at("live").at("debt") == 95);
   CHECK(balance().at("test").at("held") == 7);
   CHECK(balance().at("transfers").size() == http::shown_transfers_max);

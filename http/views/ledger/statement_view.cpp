@@ -112,8 +112,7 @@ void write_payouts(JsonWriter& json, const Payouts& payouts, const Currency& cur
 }
 
 std::string_view policy_name(const PayoutPolicy& policy) {
-  if (!policy.pays_out) return "off";
-  return policy.delay_ms ? "held" : "direct";
+  return policy.pays_out ? "held" : "off";
 }
 
 }  // namespace

@@ -7042,10 +7042,10 @@ export interface components {
         SellerBalance: {
             currency: string;
             /**
-             * @description How new sales are paid out. `direct`: with each payment. `held`: after `payoutDelayMs`.
+             * @description How new sales are paid out. `held`: after `payoutDelayMs`.
              * @enum {string}
              */
-            payouts: "off" | "direct" | "held";
+            payouts: "off" | "held";
             /**
              * Format: int64
              * @description Present with `held`. Counted from the show's end, or from a standalone sale.
@@ -7815,7 +7815,7 @@ export interface components {
              */
             currencyDecimals: 0 | 2 | 3;
             /** @enum {string} */
-            gateway: "sandbox" | "stripe_intents" | "stripe";
+            gateway: "sandbox" | "stripe_intents";
             /** @description Present if sellers are paid through payout accounts. */
             connect?: boolean;
             /** @description Present if the shop sells only the shows of one venue. */
