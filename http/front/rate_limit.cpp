@@ -50,22 +50,18 @@ RateLimiter::Bucket& RateLimiter::bucket_of(std::string_view client, std::int64_
   return buckets_.front();
 }
 
-bool RateLimiter::remembers(std::string_view client) const {
-  const std::lock_guard lock{mutex_};
-  return by_client_.contains(client_key(client));
-}
-
 std::size_t RateLimiter::clients() const {
   const std::lock_guard lock{mutex_};
   return buckets_.size();
 }
 
 std::string client_key(std::string_view address) {
+  constexpr int site_prefix_bytes = 6;
   asio::error_code error;
   const auto parsed = asio::ip::make_address(std::string{address}, error);
   if (error || !parsed.is_v6() || parsed.to_v6().is_v4_mapped()) return std::string{address};
   auto bytes = parsed.to_v6().to_bytes();
-  std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t{0});
+  std::fill(bytes.begin() + site_prefix_bytes, bytes.end(), std::uint8_t{0});
   return asio::ip::address_v6{bytes}.to_string();
 }
 

@@ -31,7 +31,6 @@ class RateLimiter {
   // Takes back one admitted request, so that only failures count.
   void give_back(std::string_view client);
 
-  [[nodiscard]] bool remembers(std::string_view client) const;
   [[nodiscard]] std::size_t clients() const;
 
  private:
@@ -51,7 +50,8 @@ class RateLimiter {
   std::unordered_map<std::string, Buckets::iterator> by_client_;
 };
 
-// Whom to count an address for: an IPv6 client has a whole /64 to itself, so that is one client.
+// Whom to count an address for: providers give one customer up to a /48 of IPv6 (RFC 6177), so that
+// is one client.
 [[nodiscard]] std::string client_key(std::string_view address);
 
 }  // namespace usher::http

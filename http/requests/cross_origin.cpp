@@ -19,7 +19,8 @@ void name_origin(const OriginRules& rules, const Request& request, Response& res
   response.header("Access-Control-Allow-Origin", std::string{*origin});
   response.header("Access-Control-Allow-Credentials", "true");
   response.header("Access-Control-Expose-Headers",
-                  "ETag, Link, Location, Preference-Applied, Retry-After, X-Request-Id");
+                  "ETag, Link, Location, Preference-Applied, Retry-After, Usher-Truncated, "
+                  "X-Request-Id");
 }
 
 Response preflight_answer(const OriginRules& rules, const Request& request,

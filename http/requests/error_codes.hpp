@@ -31,6 +31,7 @@ inline constexpr ErrorCode invalid_idempotency_key{"invalid_idempotency_key"};
 inline constexpr ErrorCode invalid_precondition{"invalid_precondition"};
 inline constexpr ErrorCode invalid_parameter{"invalid_parameter"};
 inline constexpr ErrorCode unknown_parameter{"unknown_parameter"};
+inline constexpr ErrorCode unknown_field{"unknown_field"};
 inline constexpr ErrorCode invalid_cursor{"invalid_cursor"};
 inline constexpr ErrorCode history_gone{"history_gone"};
 // What the market says no to.

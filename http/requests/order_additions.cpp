@@ -104,6 +104,9 @@ Validated<OrderRequest> with_additions(OrderRequest order, const JsonValue& body
           trimmed(body.text_of(field.name), " \t\r\n").empty())
         form.complain(field, phrase("is required for an invoice"));
   }
+  if (!pays_later)
+    form.refuse_given({"invoice", "payBy"},
+                      phrase("can only be given for an order that is paid later"));
   if (pays_later && !is_at_counter) {
     auto contact = read_contact(body);
     if (!contact) return tl::unexpected{std::move(contact.error())};

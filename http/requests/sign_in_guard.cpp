@@ -78,6 +78,12 @@ std::optional<int> SignInGuard::pause(std::string_view account, std::string_view
   return static_cast<int>((until - now + second - 1) / second);
 }
 
+bool SignInGuard::knows(std::string_view account, std::string_view client) const {
+  const auto pair = pair_name(account, client);
+  const std::lock_guard lock{mutex_};
+  return find(friends_, pair) != nullptr;
+}
+
 // False: an address that has signed in there before does not count.
 bool SignInGuard::count_failure(std::string_view account, std::string_view client, TimeMs now) {
   const auto pair = pair_name(account, client);

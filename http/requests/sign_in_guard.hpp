@@ -46,6 +46,8 @@ class SignInGuard {
   // The seconds after which to try again; nullopt: now.
   [[nodiscard]] std::optional<int> pause(std::string_view account, std::string_view client,
                                          TimeMs now) const;
+  // Whether the account has signed in from this network before.
+  [[nodiscard]] bool knows(std::string_view account, std::string_view client) const;
   void failed(std::string_view account, std::string_view client, TimeMs now);
   void succeeded(std::string_view account, std::string_view client);
   // Forgets, on every running node, where the account has signed in from.

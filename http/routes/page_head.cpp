@@ -114,8 +114,8 @@ RouteTask<std::string> page_head(Context& context, const Request& request,
       const Ticket::State& state = *ticket->state;
       about.title = shortened(state.listing.title);
       const auto& currency = context.options.currency();
-      // A free seat still has the price of its last order, which may have had a discount.
-      if (!state.listing.show || !state.is_unsold())
+      // The price of a show's ticket tells of its sale, unless it is a resale's.
+      if (!state.listing.show || state.resale)
         about.description = price_text(state.listing.price, currency) + ' ' +
                             upper(std::string{currency.code}) + ". " + state_of(state);
     }

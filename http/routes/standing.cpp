@@ -3,15 +3,19 @@
 #include <utility>
 
 #include "actors/market/accounts/account_service.hpp"
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/domain/accounts/mailbox.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "actors/market/shows/show_service.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
 #include "http/front/bearer.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
@@ -35,22 +39,53 @@ std::string mailbox_key(const std::string& email) {
   return "mailbox " + without_alias(mailbox_name(email));
 }
 
-// Empty if the request has none.
-std::string credentials_key(const Context& context, const Request& request) {
-  if (const auto session = context.claimed_session(request)) return "staff " + session->user.text;
-  const auto token = bearer_token(request);
-  return token ? "staff " + to_hex(hash_of(context, std::string{*token})) : "";
-}
-
 // The address may have been confirmed since the token was issued. An account that cannot be read
 // counts as unconfirmed, so that a missing shard stops no sale.
 Task<bool> is_confirmed(Invocation call, Session session) {
-  if (session.is_confirmed) co_return true;
+  if (session.is_confirmed || !call.market.rules.can_prove) co_return session.is_confirmed;
   for (const AccountKey& key : accounts_of(session)) {
     const auto account = co_await attempt(call.market.accounts.get_recent(key, 0, call.deadline()));
     if (account && account->state->user == session.user) co_return account->state->confirmed;
   }
   co_return false;
+}
+
+// The seller whose staff link, API key or member has sent the request, or else empty. An account
+// is its own seller.
+RouteTask<UserId> employer_of(Context& context, const Request& request) {
+  if (const std::string token{bearer_token(request).value_or("")}; door_staff_in(token)) {
+    const auto link = co_await context.market.admission.staff_link(token, context.deadline());
+    co_return link.staff.seller;
+  }
+  const auto caller = co_await user_or_key(context, request);
+  const UserId seller = named_seller(request, caller);
+  const Invocation call = context.call_by(caller);
+  if (caller.user != seller) {
+    const auto member = co_await caller_at(call, seller);
+    co_return member.membership&& member.membership->seller == seller ? seller : UserId{};
+  }
+  if (context.market.rules.sellers_need_approval) co_return seller;
+  const auto shows = co_await context.market.shows.shows_of(seller, {1, {}, seller.text});
+  co_return shows.rows.empty() ? UserId{} : seller;
+}
+
+// For a caller whose token does not set it apart from its network. Empty if nothing else does.
+RouteTask<std::string> own_key(Context& context, const Request& request) {
+  if (has_operator_token(context.options.auth, request)) co_return std::string{"operator"};
+  const auto session = co_await current_session(context, request);
+  if (session && session->email) {
+    const bool is_proved = co_await is_confirmed(context.call_by({}), *session);
+    if (is_proved) co_return mailbox_key(*session->email);
+  }
+  const auto seller = co_await employer_of(context, request);
+  if (seller.text.empty()) co_return std::string{};
+  // Where anybody can be a seller, more accounts and links must not give more allowances.
+  if (!context.market.rules.sellers_need_approval)
+    co_return "staff at " + client_key(request.client);
+  co_await require_approval(context.call_by({}), seller, {});
+  const std::string token{bearer_token(request).value_or("")};
+  const bool is_person = session && !door_staff_in(token) && !is_api_key(token);
+  co_return "staff " + (is_person ? session->user.text : api_key_digest(token));
 }
 
 }  // namespace
@@ -84,8 +119,7 @@ RouteTask<CallerStanding> standing_of(Context& context, const Request& request, 
 
 std::vector<std::uint64_t> ties_of(const Context& context, const Request& request,
                                    const CallerStanding& standing,
-                                   const std::optional<UserId>& visitor,
-                                   const std::string& typed_address) {
+                                   const std::optional<UserId>& visitor) {
   using namespace standings;
   std::vector<std::uint64_t> ties;
   if (standing.kind == CallerStanding::Kind::unjudged) return ties;
@@ -94,35 +128,25 @@ std::vector<std::uint64_t> ties_of(const Context& context, const Request& reques
     ties.push_back(ByteReader{hash}.u64());
   };
   if (visitor) add(visitor->text);
-  // A typed address has a tie of its own, or a stranger could use up its owner's limit for good.
-  if (!typed_address.empty()) add("typed " + mailbox_key(typed_address));
   if (standing.is_proved())
     add(mailbox_key(context.claimed_session(request).value_or(Session{}).email.value_or("")));
   return ties;
 }
 
-std::string caller_key(const Context& context, const Request& request) {
-  const auto session = counts_by_proof(context) ? context.claimed_session(request) : std::nullopt;
-  if (session && session->is_confirmed && session->email)
-    return standings::mailbox_key(*session->email);
-  return request.client;
-}
-
-std::optional<int> refuse_request(Context& context, const Request& request) {
-  if (context.options.requests.per_second <= 0) return std::nullopt;
-  RateLimiter& requests = context.allowances[Allowance::requests];
-  const TimeMs now = context.market.now();
-  const auto wait_s = requests.refuse(caller_key(context, request), now);
-  if (!wait_s || !counts_by_proof(context)) return wait_s;
-  const std::string own = standings::credentials_key(context, request);
-  const bool is_staff = is_operator(context.options.auth, request) || requests.remembers(own);
-  return is_staff ? requests.refuse(own, now) : wait_s;
-}
-
-void note_staff(Context& context, const Request& request) {
-  if (context.options.requests.per_second <= 0 || !counts_by_proof(context)) return;
-  static_cast<void>(context.allowances[Allowance::requests].refuse(
-      standings::credentials_key(context, request), context.market.now(), /*cost=*/0));
+RouteTask<std::string> charge_caller(Context& context, const Request& request, Allowance allowance,
+                                     TimeMs now) {
+  RateLimiter& limiter = context.allowances[allowance];
+  const auto session = context.claimed_session(request);
+  const bool has_mailbox = session && session->is_confirmed && session->email;
+  std::string key = has_mailbox ? standings::mailbox_key(*session->email) : request.client;
+  auto wait_s = limiter.refuse(key, now);
+  if (wait_s && !has_mailbox) {
+    const auto own = co_await attempt(standings::own_key(context, request));
+    key = own.value_or("");
+    if (!key.empty()) wait_s = limiter.refuse(key, now);
+  }
+  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  co_return key;
 }
 
 RouteTask<> charge_unapproved(Context& context, const Request& request, UserId seller,

@@ -19,21 +19,15 @@ namespace usher::http {
 // `caller` may be an account, a visitor or a guest. The last two are proved if the request also
 // has the session of a confirmed account. Without a `caller`, the result has no payer.
 RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller);
-// See Allocator::Hold::ties. `typed_address` is a guest's, or empty.
+// See Allocator::Hold::ties.
 [[nodiscard]] std::vector<std::uint64_t> ties_of(const Context& context, const Request& request,
                                                  const CallerStanding& standing,
-                                                 const std::optional<UserId>& visitor,
-                                                 const std::string& typed_address);
+                                                 const std::optional<UserId>& visitor);
 
-// The mailbox of a session whose token says that it is confirmed, or else the network address. It
-// reads no account.
-[[nodiscard]] std::string caller_key(const Context& context, const Request& request);
-
-// Counts the request towards Allowance::requests. Gives the seconds to wait if that is used up.
-[[nodiscard]] std::optional<int> refuse_request(Context& context, const Request& request);
-// The request has admitted or sold a ticket, so its credentials no longer share their network's
-// requests on this node.
-void note_staff(Context& context, const Request& request);
+// Counts the request towards the allowance of its confirmed mailbox, or else of its network. When
+// that is used up, staff have one of their own. Gives the key that was charged, or else 429.
+RouteTask<std::string> charge_caller(Context& context, const Request& request, Allowance allowance,
+                                     TimeMs now);
 
 // 429 if the seller waits for approval, and the caller has less than `cost` left of this allowance.
 RouteTask<> charge_unapproved(Context& context, const Request& request, UserId seller,

@@ -1,9 +1,11 @@
-// write_api_page FILE: renders the API's description, and writes the page as C++. Parsing the YAML
-// takes a fifth of a second, which is too long for a thread that serves requests.
+// write_api_page FILE: renders the API's description, and writes the page and the operations'
+// inputs as C++. Parsing the YAML takes a fifth of a second, which is too long for a thread that
+// serves requests.
 #include <fstream>
 #include <iostream>
 
 #include "http/views/api_page.hpp"
+#include "http/views/api_page_inputs.hpp"
 #include "http/views/openapi_yaml.hpp"
 
 int main(int argc, char** argv) {
@@ -16,7 +18,9 @@ int main(int argc, char** argv) {
   out << "#include \"http/views/openapi_yaml.hpp\"\n"
       << "const std::string_view usher::http::api_page_html = R\"page(" << page.html << ")page\";\n"
       << "const std::string_view usher::http::api_page_policy = R\"page("
-      << page.content_security_policy << ")page\";\n";
+      << page.content_security_policy << ")page\";\n"
+      << "const std::string_view usher::http::api_inputs_json = R\"json("
+      << usher::http::described_inputs(usher::http::openapi_yaml) << ")json\";\n";
   if (out.flush()) return 0;
   std::cerr << "cannot write " << argv[1] << "\n";
   return 1;

@@ -50,9 +50,10 @@ TEST_CASE("the table is bounded: who has been away longest is forgotten") {
   CHECK_FALSE(limiter.refuse("b", 0));
 }
 
-TEST_CASE("an IPv6 client is its /64, an IPv4 client its address") {
+TEST_CASE("an IPv6 client is its /48, an IPv4 client its address") {
   CHECK(client_key("2001:db8:1:2:3:4:5:6") == client_key("2001:db8:1:2::9"));
-  CHECK(client_key("2001:db8:1:2::") != client_key("2001:db8:1:3::"));
+  CHECK(client_key("2001:db8:1:2::") == client_key("2001:db8:1:ff03::"));
+  CHECK(client_key("2001:db8:1:2::") != client_key("2001:db8:2:2::"));
   CHECK(client_key("192.0.2.1") != client_key("192.0.2.2"));
   CHECK(client_key("::ffff:192.0.2.1") != client_key("::ffff:192.0.2.2"));
   CHECK(client_key("not an address") == "not an address");

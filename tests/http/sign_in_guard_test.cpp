@@ -51,7 +51,7 @@ TEST_CASE("an address that guesses at many accounts is paused") {
   for (int i = 0; i < 20; ++i) let += guess(guard, "victim" + std::to_string(i), here, 0, 1);
   CHECK(let == 6);
   CHECK(guess(guard, "victim", there, 0, 1) == 1);
-  // An IPv6 client has a whole /64.
+  // An IPv6 client has a whole /48.
   let = 0;
   for (int i = 0; i < 20; ++i)
     let += guess(guard, "other" + std::to_string(i), "2001:db8::" + std::to_string(i), 0, 1);

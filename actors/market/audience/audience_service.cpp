@@ -45,19 +45,19 @@ using Readers = AudienceService::Readers;
 
 struct FoundOrders {
   static constexpr QueryId id = QueryNumber::found_orders;
+  static constexpr std::size_t rows_max = AudienceService::found_max + 1;  // shows if there is more
   using Item = OrderRow;
   UserId seller;
   std::string text;
   std::optional<ShowId> show;
 
   [[nodiscard]] ListPlan plan(const Readers& node) const {
-    return {node.runtime.lists, "search " + seller.text, AudienceService::found_max,
-            keys_descending};
+    return {node.runtime.lists, "search " + seller.text, rows_max, keys_descending};
   }
   [[nodiscard]] Answered<std::set<OrderId>> candidates(const Readers& node,
                                                        const ShardScan& scan) const {
     const Journal& journal = node.runtime.journal;
-    ContactSearch search{seller, text, {}, AudienceService::found_max};
+    ContactSearch search{seller, text, {}, rows_max};
     if (show) search.slot = show->slot();
     const auto number = OrderNumber::parse(text);
     std::set<OrderId> ids;
@@ -84,8 +84,7 @@ struct FoundOrders {
     const auto ids = candidates(node, scan);
     if (!ids) return tl::unexpected{ids.error()};
     Page<Item> page;
-    for (auto each = ids->rbegin();
-         each != ids->rend() && page.rows.size() < AudienceService::found_max; ++each) {
+    for (auto each = ids->rbegin(); each != ids->rend() && page.rows.size() < rows_max; ++each) {
       const ShardNumber shard = node.runtime.shards.shard_of(each->slot());
       if (!scan.covers(shard)) continue;
       const auto order = stored_aggregate<Order>(node.runtime.journal, shard, *each);

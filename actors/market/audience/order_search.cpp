@@ -188,14 +188,14 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
 }  // namespace
 }  // namespace order_search
 
-Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::string text,
-                                          std::optional<ShowId> show) {
+Task<SearchResult> search_orders(Invocation call, UserId seller, std::string text,
+                                 std::optional<ShowId> show) {
   auto indexed = co_await call.market.audience.find(seller, text, show);
   const auto ids =
       co_await order_search::by_form_of_text(call, seller, text, show, indexed.rows.empty());
   std::vector<OrderRow> rows = std::move(indexed.rows);
   std::size_t added = 0;
-  for (auto id = ids.rbegin(); id != ids.rend() && added < AudienceService::found_max; ++id) {
+  for (auto id = ids.rbegin(); id != ids.rend() && added <= AudienceService::found_max; ++id) {
     if (std::ranges::contains(rows, *id, &OrderRow::id)) continue;
     const auto order = co_await attempt(call.market.orders.get(*id, call.deadline()));
     if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
@@ -205,8 +205,9 @@ Task<std::vector<OrderRow>> search_orders(Invocation call, UserId seller, std::s
   }
   std::ranges::sort(rows, std::greater{},
                     [](const OrderRow& row) { return std::tie(row.state.placed_at, row.id); });
-  if (rows.size() > AudienceService::found_max) rows.resize(AudienceService::found_max);
-  co_return rows;
+  const bool is_truncated = rows.size() > AudienceService::found_max;
+  if (is_truncated) rows.resize(AudienceService::found_max);
+  co_return SearchResult{std::move(rows), is_truncated};
 }
 
 Task<std::vector<UserId>> guests_with(Invocation call, UserId seller, std::string email,

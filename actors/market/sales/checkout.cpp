@@ -28,11 +28,15 @@ struct Reserving {
   TicketId ticket;
   UserId buyer;
   DurationMs hold_ms = 0;
+  UserId pool;
 
   const UserId& user() const { return buyer; }
   OrderId draw() const { return market.ids.new_order_id(ticket.slot()); }
   Task<Seen<Ticket>> ask(const OrderId& id, AskOptions options) const {
-    return market.tickets.ask(ticket, Ticket::Reserve{id, buyer, hold_ms}, options);
+    Ticket::Reserve reserve{id, buyer, hold_ms};
+    if (!pool.text.empty()) reserve.pool = pool;
+    if (!all_nodes_read(Ticket::Command{reserve})) reserve.pool.reset();  // the sale goes on
+    return market.tickets.ask(ticket, std::move(reserve), options);
   }
   // The order is read off the ticket that holds it: the two are one fact. When the ticket has moved
   // on already, the order's own history knows.
@@ -180,8 +184,9 @@ std::uint64_t OrderRequest::places() const {
 }
 
 Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
-                                 MadeOnce once) {
-  return make_once(market, std::move(once), Reserving{market, ticket, std::move(buyer), hold_ms});
+                                 MadeOnce once, UserId pool) {
+  return make_once(market, std::move(once),
+                   Reserving{market, ticket, std::move(buyer), hold_ms, std::move(pool)});
 }
 
 Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
@@ -190,7 +195,8 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
     co_return co_await order_from_show(call, std::move(checkout));
   const TicketId ticket = *checkout.wanted.items.front().ticket;
   auto reserved = co_await attempt(
-      reserve_ticket(call.market, ticket, call.user(), checkout.hold_ms, checkout.once));
+      reserve_ticket(call.market, ticket, call.user(), checkout.hold_ms, checkout.once,
+                     account_pool(call.market.rules, checkout.standing)));
   if (!reserved && may_be_a_seat(reserved.error())) {
     const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
     co_return co_await order_from_show(call, std::move(checkout), is_resale);

@@ -24,9 +24,9 @@ struct Reservation {
   TimeMs deadline = 0;
   bool is_allocated = false;  // a repeat has found an order that a show's allocator placed
 };
-// For a standalone ticket, also on resale.
+// For a standalone ticket, also on resale. `pool`: see OrderCounting.
 Task<Reservation> reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
-                                 MadeOnce once);
+                                 MadeOnce once, UserId pool = {});
 
 struct OrderRequest {
   std::optional<ShowId> show;     // if absent, every item names its ticket

@@ -71,6 +71,8 @@ USHER_MEMBER_BINDER(24, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s,
 USHER_MEMBER_BINDER(25, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y);
 USHER_MEMBER_BINDER(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y,
                     z);
+USHER_MEMBER_BINDER(27, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y,
+                    z, aa);
 #undef USHER_MEMBER_BINDER
 
 template <class... Members>

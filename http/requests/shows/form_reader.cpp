@@ -22,6 +22,14 @@ void FormReader::complain(const Field& field, const Phrase& cause) {
   complaints_.push_back(complaint_of(code_, phrase("{0} {1}", field.label, cause), field.name));
 }
 
+void FormReader::refuse_given(std::initializer_list<std::string_view> names, const Phrase& cause) {
+  for (const std::string_view name : names) {
+    const JsonValue node = body_.find(name).value_or(JsonValue{});
+    if (node.is_boolean() ? node.text == "true" : !node.text.empty() || !node.packed.empty())
+      complain({std::string{name}, phrase("The field {0}", std::string{name})}, cause);
+  }
+}
+
 bool FormReader::is_blank(const JsonValue& node) {
   return node.is_null() || (node.is_string() && node.text.empty());
 }

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,6 +32,8 @@ class FormReader {
   [[nodiscard]] const JsonValue& body() const { return body_; }
 
   void complain(const Field& field, const Phrase& cause);
+  // Complains about each of these fields that is neither blank, false nor empty.
+  void refuse_given(std::initializer_list<std::string_view> names, const Phrase& cause);
   [[nodiscard]] static bool is_blank(const JsonValue& node);
 
   void read_line(const Field& field, std::size_t length_max, std::string& value,

@@ -45,8 +45,7 @@ Area outline_of(const JsonNode& node) {
     area.width = 2 * number(member(size, "radius"), "x");
     area.height = 2 * number(member(size, "radius"), "y");
   } else if (const auto& points = member(size, "points").children; !points.empty()) {
-    for (const JsonNode& each : points)
-      if (area.corners.size() < SeatPlan::corners_max) area.corners.push_back(point(each));
+    for (const JsonNode& each : points) area.corners.push_back(point(each));
     const auto [left, right] = std::ranges::minmax(area.corners, {}, &Point::x);
     const auto [top, bottom] = std::ranges::minmax(area.corners, {}, &Point::y);
     area.width = right.x - left.x;
@@ -80,10 +79,18 @@ void place(Area& area, const JsonNode& node) {
 }  // namespace
 }  // namespace pretix_areas
 
-std::vector<PlanArea<double>> areas_in(const JsonNode& area) {
+tl::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area) {
   using namespace pretix_areas;
   const JsonNode& caption = member(area, "text");
-  const std::string text = read_label(caption.text_of("text")).value_or("");
+  const auto label = read_label(caption.text_of("text"));
+  if (!label)
+    return tl::unexpected{phrase("{0} {1}", phrase("the text of a shape"), label.error())};
+  const std::string& text = *label;
+  const double capacity = number(area, "capacity");
+  if (capacity < 0 || capacity > Show::places_max || capacity != std::floor(capacity))
+    return tl::unexpected{
+        phrase("{0} {1}", phrase("the capacity of an area"),
+               phrase("must be a whole number from {0} to {1}", 0, Show::places_max))};
   const Point text_at = point(member(caption, "position"));
   std::vector<Area> found;
   bool is_text_apart = true;
@@ -92,8 +99,7 @@ std::vector<PlanArea<double>> areas_in(const JsonNode& area) {
                                                  std::abs(text_at.y - shape.y) > shape.height / 4);
     if (!is_text_apart) shape.text = text;
     shape.kind = kind_of(area, text);
-    shape.capacity = static_cast<std::uint32_t>(
-        std::clamp(number(area, "capacity"), 0.0, static_cast<double>(Show::places_max)));
+    shape.capacity = static_cast<std::uint32_t>(capacity);
     found.push_back(std::move(shape));
   }
   if (is_text_apart && !text.empty())

@@ -88,12 +88,21 @@ class Reader {
   };
 
   // `path` begins with the list of areas.
-  bool filter_area(std::span<const JsonNode> path) {
+  tl::expected<bool, Phrase> filter_area(std::span<const JsonNode> path) {
     constexpr std::size_t depth_max = 5;  // of a polygon's point
-    if (path.size() == 2 && areas_.size() <= SeatPlan::areas_max)
-      for (auto& area : areas_in(path.back())) areas_.push_back(std::move(area));
-    return path.size() > 2 && path.size() <= depth_max &&
-           path[path.size() - 2].children.size() < SeatPlan::corners_max;
+    const std::size_t line = path.back().line;
+    if (path.size() == 2) {
+      auto areas = areas_in(path.back());
+      if (!areas) return error_in_line(line, areas.error());
+      for (auto& area : *areas) areas_.push_back(std::move(area));
+      if (areas_.size() > SeatPlan::areas_max)
+        return error_in_line(line,
+                             phrase("a plan can have at most {0} areas", SeatPlan::areas_max));
+    }
+    if (path.size() <= 2 || path.size() > depth_max) return false;
+    if (path[path.size() - 2].children.size() < SeatPlan::corners_max) return true;
+    return error_in_line(line,
+                         phrase("a shape can have at most {0} corners", SeatPlan::corners_max));
   }
 
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {

@@ -194,13 +194,10 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   return {};
 }
 
-// An imported file's areas only decorate it, so those beyond the limit are left out.
 ImportStep SeatCollector::add_area(std::size_t line, PlanArea<double> area,
                                    std::string_view section) {
-  if (draft_.areas.size() == SeatPlan::areas_max) {
-    if (!rules_.is_drawn) return {};
+  if (draft_.areas.size() == SeatPlan::areas_max)
     return error_in_line(line, phrase("a plan can have at most {0} areas", SeatPlan::areas_max));
-  }
   const auto found = section_numbers_.find(key_for(read_label(section).value_or("")));
   draft_.areas.push_back({std::move(area), found == section_numbers_.end() ? 0 : found->second});
   return {};

@@ -78,9 +78,7 @@ JsonDocument as_credentials(const JsonValue& body, std::string_view field) {
 
 RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
                              std::string field, AccountRow account) {
-  if (const auto wait_s = context.allowances[Allowance::sign_ins].refuse(
-          caller_key(context, request), context.market.now()))
-    co_return tl::unexpected{too_many_requests(*wait_s)};
+  co_await charge_caller(context, request, Allowance::sign_ins, context.market.now());
   const auto typed = validate_sign_in(as_credentials(body, field).root());
   if (!typed)
     co_return tl::unexpected{

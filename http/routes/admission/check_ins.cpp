@@ -25,7 +25,6 @@
 #include "http/routes/reader.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sellers.hpp"
-#include "http/routes/standing.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/order_additions_view.hpp"
 #include "http/views/problem.hpp"
@@ -277,7 +276,6 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
   if (!ticket && is(ticket.error(), Rejection::outside_entry_time))
     co_return co_await outside_its_time(context, asked);
   if (!ticket) co_return refused_at_door(ticket.error());
-  note_staff(context, request);
   co_return co_await verdict(context, request, asked, *ticket->state,
                              ticket->state->was_admitted_by(asked.scan.id));
 }

@@ -27,7 +27,6 @@
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
-#include "http/routes/standing.hpp"
 #include "http/views/audience/cash_report.hpp"
 #include "http/views/problem.hpp"
 
@@ -73,7 +72,6 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
     counter.sale.language = std::move(tag);
   counter.mode = context.market.ledger.gateway().mode();
   const auto sold = co_await sell_at_counter(call, std::move(checkout), std::move(counter));
-  note_staff(context, request);
   Response response =
       co_await render_sale(context, sold.id, std::get<Seen<Order>>(sold.order), as_seller);
   response.status = 201;
@@ -95,8 +93,10 @@ Reply change_contact(Context& context, const Request& request, const JsonValue& 
                      const SaleAccess& sale) {
   const JsonValue json = request.method == "PUT" ? body : JsonValue{};
   const auto contact = co_await read_contact(json);
-  if (sale.order.state->is_from_box_office())
-    co_await refuse_address(context, sale.seller, contact);
+  if (sale.order.state->is_from_box_office()) {
+    const UserId& sender = sale.viewer.is_seller ? sale.seller : sale.order.state->buyer;
+    co_await refuse_address(context, sender, contact);
+  }
   if (contact == Contact{})
     co_await audit_operator(context, request, AuditAction::erase_contact, sale.id.hex());
   const auto order = co_await set_contact(context.call_by(sale.caller), sale.id, contact);

@@ -117,11 +117,13 @@ Reply list_all_orders(Context& context, const Request& request) {
 // It changes nothing. It is a POST so that no name or address is in a log.
 Reply search(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
   const auto wanted = co_await read_order_search(body);
-  auto rows = co_await search_orders(context.call_by({}), seller, wanted.text, wanted.show);
+  auto found = co_await search_orders(context.call_by({}), seller, wanted.text, wanted.show);
   const auto knows_buyer = [&seller](const Order::State& order) {
     return is_searched(order, seller, {});
   };
-  co_return co_await orders_response(context, std::move(rows), knows_buyer);
+  auto response = co_await orders_response(context, std::move(found.rows), knows_buyer);
+  if (found.is_truncated) response.header("Usher-Truncated", "true");
+  co_return response;
 }
 
 // POST /api/admin/orders/search {text, showId?, reason}  ->  200 | 400 | 401 | 503

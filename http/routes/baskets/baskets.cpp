@@ -70,7 +70,6 @@ Reply post_basket(Context& context, const Request& request, const JsonValue& bod
   if (sandbox && sandbox->causes_dispute(form.token))
     co_await attempt(
         sync_payment(context, {payment.id, PaymentId{claimed.id}}, SyncTopic::disputes));
-  if (form.counter) note_staff(context, request);
   const SaleViewer viewer{.is_buyer = !form.counter, .is_seller = form.counter.has_value()};
   Response response = private_json(
       basket.state->has_ended() ? 201 : 202, json_of([&](JsonWriter& json) {

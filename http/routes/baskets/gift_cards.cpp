@@ -155,9 +155,8 @@ RouteTask<OrderRow> typed_card(Context& context, const Request& request, std::st
                                std::string field) {
   auto found = co_await attempt(find_gift_card(context.call_by({}), std::move(code)));
   RateLimiter& guesses = context.allowances[Allowance::gift_card_guesses];
-  const std::string guesser = caller_key(context, request);
-  if (const auto wait_s = guesses.refuse(guesser, context.steady_now()))
-    co_return tl::unexpected{too_many_requests(*wait_s)};
+  const auto guesser =
+      co_await charge_caller(context, request, Allowance::gift_card_guesses, context.steady_now());
   if (found || !is(found.error(), Rejection::unknown_gift_card)) guesses.give_back(guesser);
   if (!found) co_return tl::unexpected{problem(at_field(found.error(), field).value())};
   co_return *std::move(found);

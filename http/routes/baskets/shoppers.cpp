@@ -4,6 +4,7 @@
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "http/front/bearer.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/office_forms.hpp"
 #include "http/requests/shows/form_reader.hpp"
 #include "http/routes/sales/placing.hpp"
@@ -33,7 +34,10 @@ RouteTask<Shopper> shopper_of(Context& context, const Request& request, const Js
     shopper.contact = co_await read_guest(body);
     co_await limit_rate(context, request, Allowance::guest_orders);
   } else {
-    shopper.account = caller.user;
+    FormReader form{body, code::invalid_contact};
+    form.refuse_given({"name", "email", "address", "taxId", "country"},
+                      phrase("can only be given by a guest or the box office"));
+    shopper.account = co_await form.finish(caller.user);
   }
   co_return shopper;
 }

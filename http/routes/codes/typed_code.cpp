@@ -12,16 +12,13 @@ RouteTask<FoundCode> typed_code(Context& context, const Request& request,
                                 std::optional<UserId> user, ShowId show, std::string text) {
   auto found = co_await attempt(find_code(context.call_by({}), show, std::move(text)));
   const bool is_guess = !found && is(found.error(), Rejection::unknown_code);
-  const auto refuse = [&](RateLimiter& limiter, std::string_view who) {
-    const auto wait_s = limiter.refuse(who, context.steady_now());
-    if (!wait_s && !is_guess) limiter.give_back(who);
-    return wait_s;
-  };
-  auto wait_s =
-      user ? refuse(context.allowances[Allowance::users_code_guesses], user->text) : std::nullopt;
-  if (!wait_s)
-    wait_s = refuse(context.allowances[Allowance::code_guesses], caller_key(context, request));
-  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  RateLimiter& by_user = context.allowances[Allowance::users_code_guesses];
+  if (const auto wait_s = user ? by_user.refuse(user->text, context.steady_now()) : std::nullopt)
+    co_return tl::unexpected{too_many_requests(*wait_s)};
+  if (user && !is_guess) by_user.give_back(user->text);
+  const auto guesser =
+      co_await charge_caller(context, request, Allowance::code_guesses, context.steady_now());
+  if (!is_guess) context.allowances[Allowance::code_guesses].give_back(guesser);
   if (!found) co_return tl::unexpected{problem(found.error())};
   co_return *std::move(found);
 }

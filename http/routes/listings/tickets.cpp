@@ -19,6 +19,7 @@
 #include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/inputs.hpp"
+#include "http/routes/listings/ticket_reader.hpp"
 #include "http/routes/paging.hpp"
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
@@ -139,7 +140,10 @@ Reply get_ticket(Context& context, const Request& request, const TicketId& id) {
   }
   if (!ticket) co_return of_age(age, problem(ticket.error()));
   if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(age, not_found());
-  co_return of_age(age, ticket_response(context, 200, id, ticket->version, *ticket->state));
+  if (ticket->state->listing.show) co_await ticket_reader(context, request, *ticket->state);
+  auto response = ticket_response(context, 200, id, ticket->version, *ticket->state);
+  if (ticket->state->listing.show) response.header("Cache-Control", "private, no-cache");
+  co_return of_age(age, std::move(response));
 }
 
 // GET /api/tickets/:id/history?limit&after  ->  200 | 400 | 404 | 503
@@ -147,24 +151,25 @@ Reply get_ticket_history(Context& context, const Request& request, const TicketI
                          const HistoryPage& page) {
   const Piece piece{page.after, page.limit, client_key(request.client)};
   auto entries = co_await context.market.tickets.history(id, piece);
-  // Events after a takedown have no title to hide, so only a later one needs to be looked for.
-  bool is_hidden = !entries.empty() && entries.back().state.taken_down;
-  if (entries.empty() || entries.size() == page.limit) {
-    const auto ticket = co_await context.market.tickets.get(id, context.deadline());
-    is_hidden = ticket.state->taken_down;
+  const auto ticket = co_await context.market.tickets.get(id, context.deadline());
+  const bool has_more = entries.size() == page.limit;
+  const Version last = entries.empty() ? 0 : entries.back().version;
+  if (ticket.state->listing.show) {
+    const auto reader = co_await ticket_reader(context, request, *ticket.state);
+    std::erase_if(entries, [&](const auto& entry) { return !reader.sees(entry.state); });
   }
-  if (is_hidden)
+  if (ticket.state->taken_down)
     for (auto& entry : entries) entry.state.listing.title = Ticket::removed_title;
   const auto write_one = [&](JsonWriter& json, const HistoryEntry<Ticket>& entry) {
     write_entry(json, id, entry, context.options.currency());
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(entries, write_one); }));
-  if (entries.size() == page.limit)
-    response.header("Link",
-                    next_link("/api/tickets/" + id.hex() + "/history",
-                              {{"limit", std::to_string(page.limit)},
-                               {"after", std::to_string(outside(entries.back().version))}}));
+  if (ticket.state->listing.show) response.header("Cache-Control", "private, no-cache");
+  if (has_more)
+    response.header("Link", next_link("/api/tickets/" + id.hex() + "/history",
+                                      {{"limit", std::to_string(page.limit)},
+                                       {"after", std::to_string(outside(last))}}));
   co_return response;
 }
 

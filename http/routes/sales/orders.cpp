@@ -8,9 +8,11 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/order_additions.hpp"
 #include "http/requests/order_request.hpp"
+#include "http/requests/shows/form_reader.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/baskets/exchange.hpp"
 #include "http/routes/context.hpp"
@@ -60,23 +62,35 @@ Reply list_orders(Context& context, const Request& request, const Session& sessi
   co_return response;
 }
 
-// Clients that send ticketId may send other fields, which have always been ignored.
-Validated<OrderRequest> wanted_by(const JsonValue& body, const ValidationLimits& limits) {
+// `ticketId` may name a standalone ticket, which takes nothing else. The course's contract ignores
+// other fields.
+Validated<OrderRequest> wanted_by(const JsonValue& body, const RouteOptions& options) {
   if (body.find("ticketId") ||
-      !(body.find("showId") || body.find("ticketIds") || body.find("items")))
-    return validate_order(body).map([](const TicketId& id) {
-      return OrderRequest{std::nullopt, {WantedItem{{}, 1, false, id}}};
-    });
+      !(body.find("showId") || body.find("ticketIds") || body.find("items"))) {
+    const auto id = validate_order(body);
+    if (!id) return tl::unexpected{id.error()};
+    FormReader form{body, code::invalid_order};
+    for (const JsonValue& member : body.children())
+      if (!options.pages.any_parameters && member.key != "ticketId" && member.key != "termsVersion")
+        form.refuse_given({member.key}, phrase("cannot be used with ticketId. Send ticketIds"));
+    return form.finish(OrderRequest{std::nullopt, {WantedItem{{}, 1, false, *id}}});
+  }
   auto order = read_order_request(body);
   if (!order) return tl::unexpected{Complaints{order.error()}};
-  return with_additions(*std::move(order), body, limits);
+  FormReader form{body, code::invalid_order};
+  if (body.as_text("payLater") != "true")
+    form.refuse_given({"name", "address", "taxId", "country"},
+                      phrase("can only be given for an order that is paid later"));
+  return form.finish(*std::move(order)).and_then([&](OrderRequest wanted) {
+    return with_additions(std::move(wanted), body, options.validation);
+  });
 }
 
 // POST /api/orders {ticketId} | {ticketIds, code?} | {showId, items, code?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
 Reply post_order(Context& context, const Request& request, const JsonValue& body,
                  const Session& session) {
-  auto wanted = co_await wanted_by(body, context.options.validation);
+  auto wanted = co_await wanted_by(body, context.options);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};

@@ -2,11 +2,12 @@
 
 #include <utility>
 
+#include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
-#include "base/text.hpp"
+#include "http/front/bearer.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/accounts/access.hpp"
@@ -33,12 +34,13 @@ RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue&
 
 GuestDetails guest_details(const Context& context, const Request& request, const ShowId& show,
                            const Contact& contact) {
-  constexpr std::size_t mailbox_hash_bytes = 6;  // it is stored for good
-  const std::string hash =
-      hmac_of(key_for_signing(context.options.auth.key), show.hex() + mailbox_name(contact.email));
+  constexpr std::size_t visitor_hash_bytes = 6;  // it is stored for good
+  const std::string& key = context.options.auth.key;
+  const auto visitor = read_signed_id(key, TokenKind::visitor, bearer_token(request).value_or(""));
+  const std::string hash = hmac_of(key_for_signing(key), show.hex() + visitor.value().id.hex());
   return {contact,
           {language_of(request).tag(), {}},
-          {"guest-" + to_hex(hash.substr(0, mailbox_hash_bytes))}};
+          {"guest-" + to_hex(hash.substr(0, visitor_hash_bytes))}};
 }
 
 tl::expected<void, Response> limit_rate(Context& context, const Request& request,
@@ -72,8 +74,7 @@ RouteTask<> complete_checkout(Context& context, const Request& request, const Js
   } else {
     checkout.queued_as = queued_visitor(context, request);
   }
-  checkout.ties = ties_of(context, request, checkout.standing, guest ? caller : checkout.queued_as,
-                          guest ? guest->contact.email : "");
+  checkout.ties = ties_of(context, request, checkout.standing, guest ? caller : checkout.queued_as);
   co_return {};
 }
 

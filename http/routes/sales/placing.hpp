@@ -24,7 +24,7 @@ RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const 
 // The part of place_as() that reads the request.
 RouteTask<> complete_checkout(Context& context, const Request& request, const JsonValue& body,
                               const UserId& caller, Checkout& checkout);
-// Without the network, which complete_checkout() adds.
+// For a request with a visitor's token. Without the network, which complete_checkout() adds.
 [[nodiscard]] GuestDetails guest_details(const Context& context, const Request& request,
                                          const ShowId& show, const Contact& contact);
 // 429 past the allowance. A shop that counts by proof limits what visitors hold, and so need not

@@ -8,6 +8,7 @@
 #include "http/front/json.hpp"
 #include "http/routes/inputs.hpp"
 #include "http/routes/shows/show_access.hpp"
+#include "http/views/shows/show_view.hpp"
 
 namespace usher::http {
 namespace show_resales {
@@ -37,9 +38,9 @@ Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
                            [](const TicketRow& row) { return row.state.listing.price.minor; });
   const auto write = [&](JsonWriter& json, const TicketRow& row) {
     const Ticket::Seat& seat = row.state.seat;
-    json.begin_object()
-        .field("id", row.id.hex())
-        .field("category", show.categories[seat.category].name);
+    const Show::Category& category = show.categories[seat.category];
+    json.begin_object().field("id", row.id.hex());
+    json.field("category", category.is_hidden ? hidden_label(seat.category) : category.name);
     json.key("price").raw(to_decimal(row.state.listing.price, currency));
     if (!seat.number.empty()) {
       json.field("index", seat.index).field("section", seat.section);

@@ -31,6 +31,7 @@ void apply(Order::State& order, const Order::Placed& e) {
   order.resale = e.resale;
   order.basket = e.basket;
   order.gift_card = e.gift_card;
+  order.reserved_in = e.pool;
 }
 
 void apply(Order::State& order, const Order::PaymentStarted& e) {

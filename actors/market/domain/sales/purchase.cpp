@@ -9,6 +9,7 @@ Order::Placed placed_by(const TicketId& ticket, const Ticket::Reserved& reserved
       .buyer = reserved.buyer,
       .at = reserved.at,
       .deadline = reserved.deadline,
+      .pool = reserved.pool,
   };
 }
 
@@ -21,6 +22,7 @@ Order::Placed placed_by(const TicketId& ticket, const Ticket::ResaleReserved& re
       .at = reserved.at,
       .deadline = reserved.deadline,
       .resale = OrderedResale{listing.owner, reserved.reseller, reserved.by_payout, reserved.fee},
+      .pool = reserved.pool,
   };
   if (listing.show) {
     const Ticket::Seat& seat = reserved.seat;

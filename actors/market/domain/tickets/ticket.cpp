@@ -42,11 +42,13 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Reserve& rese
   if (ticket->withdrawn) return reject(Rejection::ticket_withdrawn);
   if (ticket->listing.show) return reject(Rejection::ticket_in_show);
   if (ticket->is_suspended) return reject(Rejection::ticket_withdrawn);
+  const TimeMs deadline = now + reserve.hold_ms;
   if (ticket->resale)
     return ticket_rules::decide(
-        *ticket, Ticket::ReserveResale{reserve.order, reserve.buyer, now + reserve.hold_ms}, now);
-  return accept({Ticket::Reserved{ticket->listing, reserve.order, reserve.buyer, now,
-                                  now + reserve.hold_ms}});
+        *ticket,
+        Ticket::ReserveResale{reserve.order, reserve.buyer, deadline, {}, {}, reserve.pool}, now);
+  return accept({Ticket::Reserved{ticket->listing, reserve.order, reserve.buyer, now, deadline,
+                                  reserve.pool}});
 }
 
 // Orders repeat Release and Sell until they hear an answer, and repeats may come very late: a

@@ -114,7 +114,8 @@ struct Ticket {
   struct Reserve {
     OrderId order;
     UserId buyer;
-    DurationMs hold_ms;  // how long the buyer has to pay
+    DurationMs hold_ms;                // how long the buyer has to pay
+    AddedField<UserId, 15> pool = {};  // see OrderCounting::pool
     bool operator==(const Reserve&) const = default;
   };
   // `ended_at`: when the order ended (Order::State::ended_at). It goes into the event as `at`,
@@ -212,6 +213,7 @@ struct Ticket {
     TimeMs deadline = 0;
     std::string category = {};
     std::optional<std::uint64_t> tax_rate = {};  // of the show
+    AddedField<UserId, 15> pool = {};
     bool operator==(const ReserveResale&) const = default;
   };
   // As EndResale, but a reserved offer ends when its hold does.
@@ -295,6 +297,7 @@ struct Ticket {
     UserId buyer;
     TimeMs at;
     TimeMs deadline;
+    AddedField<UserId, 15> pool = {};
     bool operator==(const Reserved&) const = default;
   };
   struct Released {
@@ -333,6 +336,7 @@ struct Ticket {
     AddedField<std::string, 13> category = {};    // the name of the seat's
     AddedField<std::uint64_t, 13> tax_rate = {};  // if the seller, not the reseller, is paid
     AddedField<Money, 14> fee = {};
+    AddedField<UserId, 15> pool = {};
     bool operator==(const ResaleReserved&) const = default;
   };
 

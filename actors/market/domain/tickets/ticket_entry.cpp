@@ -336,6 +336,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale
   if (!reserve.category.empty()) reserved.category = reserve.category;
   if (!resale.by_payout) reserved.tax_rate = reserve.tax_rate;
   reserved.fee = resale.fee;
+  reserved.pool = reserve.pool;
   return Steps{ticket}.record(std::move(reserved)).finish();
 }
 

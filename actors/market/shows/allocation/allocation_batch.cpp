@@ -330,6 +330,8 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   if (all_nodes_read_release_0_4())
     wanted.category = show.categories.at(ticket.state->seat.category).name;
   if (show.details.tax) wanted.tax_rate = show.details.tax->rate;
+  if (hold.counting && !hold.counting->pool.text.empty()) wanted.pool = hold.counting->pool;
+  if (!all_nodes_read(Ticket::Command{wanted})) wanted.pool.reset();
   const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {
@@ -434,7 +436,8 @@ void AllocationBatch::complete_at_once(const Placement& placement, const Allocat
   if (counter) {
     payment.terms.mode = counter->mode;
     payment.books = Books{.payee = inventory.show().seller, .counter = counter->sale};
-    static_cast<void>(transaction_.stage<Order>(id, Order::SetContact{counter->contact}, now_));
+    if (counter->contact != Contact{})  // an empty one would erase the answers
+      static_cast<void>(transaction_.stage<Order>(id, Order::SetContact{counter->contact}, now_));
   }
   if (transaction_.stage<Order>(id, payment, now_))
     for (const Inventory::Pick& pick : placement.picks)

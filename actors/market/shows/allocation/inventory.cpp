@@ -281,7 +281,7 @@ Inventory::Buyer Inventory::counts_of(const std::string& buyer) const {
   return found == buyers_.end() ? Buyer{} : found->second;
 }
 
-// Anybody can type an address, so a guest is never told what it holds.
+// A guest counts as its visitor. Anybody can type an address, so that must decide nothing.
 Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
   const std::uint64_t replaced = hold.replaced_in(id_);
   if (auto within =

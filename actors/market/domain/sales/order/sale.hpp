@@ -143,6 +143,7 @@ struct OrderSaleMessages : OrderModel {
     std::optional<OrderedResale> resale = {};
     AddedField<Basket, 14> basket = {};
     AddedField<GiftCard, 14> gift_card = {};
+    AddedField<UserId, 15> pool = {};  // see State::reserved_in
     bool operator==(const Placed&) const = default;
   };
   struct PaymentStarted {

@@ -148,6 +148,7 @@ struct OrderModel {
     // With either of these, `ticket` has the order's own ID and its total, and does not exist.
     AddedField<Basket, 14> basket = {};
     AddedField<GiftCard, 14> gift_card = {};
+    AddedField<UserId, 15> reserved_in = {};  // the pool() of a standalone ticket or a resale
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_tickets() const { return !basket && !gift_card; }
     [[nodiscard]] const BasketTerms* basket_terms() const {
@@ -213,6 +214,7 @@ struct OrderModel {
     [[nodiscard]] const UserId* pool() const {
       if (!uses_allowance()) return nullptr;
       if (guest) return &guest->network;
+      if (reserved_in) return &*reserved_in;
       const bool has_pool = show && show->counting && !show->counting->pool.text.empty();
       return has_pool ? &show->counting->pool : nullptr;
     }
