@@ -14,8 +14,7 @@ namespace usher::http {
 enum class Allowance : std::uint8_t {
   requests,
   sign_ins,
-  sign_ups,      // without ShopRules::counts_by_proof, also new visitors
-  guest_orders,  // only without it
+  sign_ups,
   links,
   code_guesses,
   users_code_guesses,
@@ -36,7 +35,6 @@ enum class Allowance : std::uint8_t {
     case Allowance::sign_ins:
       return options.sign_ins;
     case Allowance::sign_ups:
-    case Allowance::guest_orders:
       return options.sign_ups;
     case Allowance::links:
       return options.links;

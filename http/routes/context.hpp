@@ -19,7 +19,6 @@
 #include "http/front/router.hpp"
 #include "http/requests/allowances.hpp"
 #include "http/requests/auth.hpp"
-#include "http/requests/known_input.hpp"
 #include "http/requests/options.hpp"
 #include "http/requests/session_versions.hpp"
 #include "http/requests/token_cache.hpp"
@@ -103,7 +102,6 @@ struct RouteEntry {
   Conditions conditions = Conditions::refused;
   Repeats repeats = {};
   std::shared_ptr<const Route> read = {};  // the GET of the same pattern; may be null or empty
-  KnownInput input = {};
 };
 
 class Routes {

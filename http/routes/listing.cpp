@@ -108,8 +108,10 @@ bool is_bare_row_key(std::string_view cursor) {
          from_hex(cursor).has_value();
 }
 
-tl::expected<PageRequest, Response> page_in(const Request& request, const PageLimits& limits,
-                                            const ListScope& scope) {
+}  // namespace
+
+tl::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
+                                              const ListScope& scope) {
   PageRequest page;
   page.client = client_key(request.client);
   const auto after = request.query_param("after");
@@ -136,29 +138,10 @@ tl::expected<PageRequest, Response> page_in(const Request& request, const PageLi
   return page;
 }
 
-// Of a list. Existing clients of the course may send what they like.
-Complaints wrong_parameters(const Request& request, const PageLimits& limits,
-                            std::initializer_list<std::string_view> known) {
-  return limits.any_parameters ? Complaints{} : unknown_parameters(request, known);
-}
-
-}  // namespace
-
-tl::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
-                                              const ListScope& scope) {
-  if (auto wrong = wrong_parameters(request, limits, {"limit", "after"}); !wrong.empty())
-    return tl::unexpected{problem(std::move(wrong))};
-  return page_in(request, limits, scope);
-}
-
 tl::expected<TicketSearch, Response> read_search(const Request& request, const PageLimits& limits,
                                                  const ListScope& scope) {
-  if (auto wrong =
-          wrong_parameters(request, limits, {"limit", "after", "q", "sort", "consistency"});
-      !wrong.empty())
-    return tl::unexpected{problem(std::move(wrong))};
   TicketSearch search;
-  auto page = page_in(request, limits, scope);
+  auto page = read_page(request, limits, scope);
   if (!page) return tl::unexpected{page.error()};
   search.page = std::move(*page);
   const auto sort = sort_named(request.query_param("sort").value_or("created"));
@@ -172,8 +155,6 @@ tl::expected<TicketSearch, Response> read_search(const Request& request, const P
 }
 
 Validated<HistoryPage> read_history_page(const Request& request, const PageLimits& limits) {
-  if (auto wrong = wrong_parameters(request, limits, {"limit", "after"}); !wrong.empty())
-    return tl::unexpected{std::move(wrong)};
   const auto rows = read_number(request, "limit", 1, limits.rows_max, limits.rows_default);
   if (!rows) return tl::unexpected{rows.error()};
   HistoryPage page{0, static_cast<std::size_t>(*rows)};

@@ -36,10 +36,8 @@ Paged::Result FilteredPaged::operator()(const Context& context, const Request& r
     filters.emplace_back(name, request.query_param(name).value_or(""));
     scope.list += '\0' + filters.back().second;
   }
-  PageLimits limits = context.options.pages;
-  limits.any_parameters = true;
-  auto paging =
-      read_paging({.has_large_rows = true}, request, request.pattern, std::move(scope), limits);
+  auto paging = read_paging({.has_large_rows = true}, request, request.pattern, std::move(scope),
+                            context.options.pages);
   if (paging) paging->filters = std::move(filters);
   return paging;
 }

@@ -1,5 +1,7 @@
 #include "http/routes/route.hpp"
 
+#include "http/front/errors.hpp"
+#include "http/routes/accounts/operators.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/partial_lists.hpp"
 
@@ -10,12 +12,30 @@ Reply reply_with(Response response) { co_return response; }
 
 }  // namespace
 
+tl::expected<void, Response> route_detail::refuse_unknown(const KnownInput& known,
+                                                          const Context& context,
+                                                          const Request& request) {
+  // The course's contract ignores other fields and parameters.
+  if (context.options.pages.any_parameters || (request.query.empty() && request.body.empty()))
+    return {};
+  const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
+                            request.headers.find(role_header).has_value() ||
+                            has_operator_token(context.options.auth, request);
+  auto complaints = known.complaints_about(request, context.options.body, takes_reason);
+  if (complaints.empty()) return {};
+  return tl::unexpected{problem(std::move(complaints))};
+}
+
 Reply Route::operator()(Context& context, const Request& request) const {
   if (guard_.refusal)
     if (auto refusal = guard_.refusal(context, request)) return reply_with(*std::move(refusal));
+  if (run_) {
+    auto known = route_detail::refuse_unknown(known_, context, request);
+    return known ? run_(context, request) : reply_with(std::move(known.error()));
+  }
   if (may_be_partial_ && context.services.partial_reads)
-    return marked_if_partial(context, request, run_(context, request));
-  return run_(context, request);
+    return marked_if_partial(context, request, run_with_inputs_(context, request, known_));
+  return run_with_inputs_(context, request, known_);
 }
 
 }  // namespace usher::http

@@ -6,6 +6,7 @@
 // An input is a function of the context and the request that gives a task or a tl::expected. The
 // inputs are read in their order, so the first one that fails decides the response. Their values
 // become the handler's arguments. inputs.hpp, sessions.hpp and paging.hpp have the common ones.
+// After them, a field or parameter that the API does not describe is refused.
 #pragma once
 
 #include <concepts>
@@ -14,6 +15,7 @@
 #include <tuple>
 #include <utility>
 
+#include "http/requests/known_input.hpp"
 #include "http/routes/reply.hpp"
 
 namespace usher::http {
@@ -26,6 +28,10 @@ struct Guard {
 };
 
 namespace route_detail {
+
+[[nodiscard]] tl::expected<void, Response> refuse_unknown(const KnownInput& known,
+                                                          const Context& context,
+                                                          const Request& request);
 
 // An input may also take the value of the first one, as a list takes its owner.
 template <class Input, class First>
@@ -43,16 +49,19 @@ struct HandlerWithInputs {
   static_assert(sizeof...(Inputs) <= 3, "combine some inputs into one");
 
   // The cases are written out, because GCC miscompiles several awaits in one initializer.
-  Reply operator()(Context& context, const Request& request) {
+  Reply operator()(Context& context, const Request& request, KnownInput known) {
     auto first = co_await std::get<0>(inputs)(context, request);
     if constexpr (sizeof...(Inputs) == 1) {
+      co_await refuse_unknown(known, context, request);
       co_return co_await handle(context, request, first);
     } else {
       auto second = co_await read_after(first, std::get<1>(inputs), context, request);
       if constexpr (sizeof...(Inputs) == 2) {
+        co_await refuse_unknown(known, context, request);
         co_return co_await handle(context, request, first, second);
       } else {
         auto third = co_await read_after(first, std::get<2>(inputs), context, request);
+        co_await refuse_unknown(known, context, request);
         co_return co_await handle(context, request, first, second, third);
       }
     }
@@ -88,11 +97,12 @@ class Route {
     if constexpr (sizeof...(Inputs) == 0)
       run_ = std::move(handle);
     else
-      run_ = route_detail::HandlerWithInputs<Handle, Inputs...>{std::move(handle),
-                                                                std::tuple{std::move(inputs)...}};
+      run_with_inputs_ = route_detail::HandlerWithInputs<Handle, Inputs...>{
+          std::move(handle), std::tuple{std::move(inputs)...}};
   }
 
-  explicit operator bool() const { return static_cast<bool>(run_); }
+  explicit operator bool() const { return run_ || run_with_inputs_; }
+  void take_only(KnownInput known) { known_ = known; }
 
   // The route, the context and the request must outlive the reply.
   Reply operator()(Context& context, const Request& request) const;
@@ -100,7 +110,9 @@ class Route {
  private:
   Guard guard_;
   bool may_be_partial_ = false;
+  KnownInput known_;
   Run run_;
+  std::function<Reply(Context&, const Request&, KnownInput)> run_with_inputs_;  // instead
 };
 
 }  // namespace usher::http

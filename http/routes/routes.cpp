@@ -97,16 +97,6 @@ Reply run_as_operator(Context& context, const RouteEntry& entry, const Request& 
   co_return response;
 }
 
-// The course's contract ignores other fields and parameters.
-Complaints unknown_input(const Context& context, const RouteEntry& entry, const Request& request) {
-  if (context.options.pages.any_parameters || (request.query.empty() && request.body.empty()))
-    return {};
-  const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
-                            request.headers.find(role_header).has_value() ||
-                            has_operator_token(context.options.auth, request);
-  return entry.input.complaints_about(request, context.options.body, takes_reason);
-}
-
 Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& request) {
   if (context.options.requests.per_second > 0)
     co_await charge_caller(context, request, Allowance::requests, context.market.now());
@@ -114,8 +104,6 @@ Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& r
     co_return error_response(400, phrase("Content-Range is not supported: send the complete body"));
   if (is_foreign(context.options.origins, request))
     co_return error_response(403, phrase("Requests from this origin are not allowed"));
-  if (auto unknown = unknown_input(context, entry, request); !unknown.empty())
-    co_return problem(std::move(unknown));
   if (request.headers.find(role_header))
     co_return co_await run_as_operator(context, entry, request);
   if (const auto acts_for = request.headers.find(acts_for_header))
@@ -185,11 +173,13 @@ Routes& Routes::on(std::string_view method, std::string_view pattern, Route rout
   auto& read = reads_[std::string{pattern}];
   if (!read) read = std::make_shared<Route>();
   if (method == "GET") *read = route;
+  route.take_only(KnownInput{method, pattern});
   router_.on(method, pattern,
              [context = context_, metrics,
               entry = RouteEntry{with_oversight(method, pattern, std::move(route)), conditions,
-                                 std::move(repeats), read, KnownInput{method, pattern}}](
-                 const Request& request) { return served(*context, *metrics, entry, request); });
+                                 std::move(repeats), read}](const Request& request) {
+               return served(*context, *metrics, entry, request);
+             });
   if (context_->options.origins.further.empty()) return *this;
   if (const auto methods = methods_.add(method, pattern))
     router_.on("OPTIONS", pattern, [context = context_, methods](const Request& request) {

@@ -91,10 +91,6 @@ RouteTask<std::string> own_key(Context& context, const Request& request) {
 }  // namespace
 }  // namespace standings
 
-bool counts_by_proof(const Context& context) {
-  return context.market.rules.counts_by_proof && all_nodes_read_release_0_5();
-}
-
 UserId network_pool(const Context& context, const Request& request) {
   return standings::pool_of(context, "network-", "network " + client_key(request.client),
                             standings::network_hash_bytes);
@@ -102,7 +98,8 @@ UserId network_pool(const Context& context, const Request& request) {
 
 RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller) {
   using namespace standings;
-  if (!counts_by_proof(context)) co_return CallerStanding{};
+  if (!context.market.rules.limits_holds() || !all_nodes_read_release_0_5())
+    co_return CallerStanding{};
   if (is_visitor(caller))
     caller = pool_of(context, std::string{visitor_prefix}, caller.text, visitor_hash_bytes);
   const auto found = co_await attempt(current_session(context, request));

@@ -11,9 +11,6 @@
 
 namespace usher::http {
 
-// ShopRules::counts_by_proof, once every node knows it.
-[[nodiscard]] bool counts_by_proof(const Context& context);
-
 // The pool of the request's network address.
 [[nodiscard]] UserId network_pool(const Context& context, const Request& request);
 // `caller` may be an account, a visitor or a guest. The last two are proved if the request also

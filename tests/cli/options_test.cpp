@@ -19,10 +19,8 @@ TEST_CASE("the options' defaults are those of the settings") {
   expected.replicated_log_bytes_max = 0;
   expected.search_index_bytes_max = 0;
   expected.hold_ms_max = Config{}.orders.lifetime_ms;
-  expected.rules = {.unpaid_places_max = 50,
-                    .repeated_holds_max = 20,
-                    .shows_per_account_max = 1'000,
-                    .counts_by_proof = true};
+  expected.rules = {
+      .unpaid_places_max = 50, .repeated_holds_max = 20, .shows_per_account_max = 1'000};
   CHECK((made == expected));
 }
 

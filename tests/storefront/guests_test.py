@@ -78,14 +78,15 @@ class Guests(GuestShop):
             self.assert_refused(self.guest.call("POST", "guests/orders", **form),
                                 "invalid_contact", field)
 
-    def test_the_limit_per_buyer_counts_the_address_also_after_a_restart(self):
+    def test_the_limit_per_buyer_counts_the_visitor_also_after_a_restart(self):
         show = self.seller.publish(limitPerBuyer=3)
+        visitor = self.guest.token
         self.guest.book(show, 2)
         self.restart()
-        again = self.new_guest()
-        self.assertEqual(again.tries_to_hold(show, 2, email=self.guest.email.upper()),
+        self.guest.use(visitor)
+        self.assertEqual(self.guest.tries_to_hold(show, 2, email="other@example.com"),
                          "400 buyer_limit")
-        self.assertEqual(again.tries_to_hold(show, 2), "201")
+        self.assertEqual(self.new_guest().tries_to_hold(show, 2, email=self.guest.email), "201")
 
     def test_the_door_finds_a_guest_by_the_whole_address(self):
         [ticket] = self.guest.book(self.show)

@@ -1,4 +1,4 @@
-// Whose allowance a caller uses, with ShopRules::counts_by_proof (docs/reference/allowances.md).
+// Whose allowance a caller uses (docs/reference/allowances.md).
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@ namespace usher {
 
 struct CallerStanding {
   enum class Kind : std::uint8_t {
-    unjudged,  // the shop does not count by proof
+    unjudged,  // the shop has no limits on buyers
     unproved,  // a visitor, a guest or an unconfirmed account
     proved,    // an account with a confirmed address
   };

@@ -34,8 +34,7 @@ struct Reserving {
   OrderId draw() const { return market.ids.new_order_id(ticket.slot()); }
   Task<Seen<Ticket>> ask(const OrderId& id, AskOptions options) const {
     Ticket::Reserve reserve{id, buyer, hold_ms};
-    if (!pool.text.empty()) reserve.pool = pool;
-    if (!all_nodes_read(Ticket::Command{reserve})) reserve.pool.reset();  // the sale goes on
+    if (!pool.text.empty() && all_nodes_read_release_0_6()) reserve.pool = pool;
     return market.tickets.ask(ticket, std::move(reserve), options);
   }
   // The order is read off the ticket that holds it: the two are one fact. When the ticket has moved
@@ -333,7 +332,7 @@ Task<PaymentResult> pay_once(Invocation call, PaymentAttempt wanted, std::option
   auto paid = co_await attempt(pay_within_limits(call, wanted, key, has_proof));
   const auto is_refused_as = [&paid](Rejection why) { return !paid && is(paid.error(), why); };
   const bool lacks_proof = is_refused_as(Rejection::address_unconfirmed);
-  if (lacks_proof && !(call.market.rules.counts_by_proof && call.market.rules.can_prove)) {
+  if (lacks_proof && !call.market.rules.can_prove) {
     paid =
         co_await attempt(pay_within_limits(call, wanted, key, true));  // the settings have changed
   } else if ((lacks_proof && !is_guest) ||

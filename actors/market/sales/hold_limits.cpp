@@ -154,7 +154,7 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
 Phrase message_to_guest(const ShopRules& rules, std::uint64_t places) {
   if (rules.unpaid_places_max != 0 && places > rules.unpaid_places_max)
     return message_of(too_many_unpaid(rules.unpaid_places_max, 0).value());
-  if (rules.counts_by_proof && rules.can_prove)
+  if (rules.can_prove)
     return places > rules.guest_places_max
                ? phrase("Confirm your e-mail address to order more than {0} tickets",
                         rules.guest_places_max)

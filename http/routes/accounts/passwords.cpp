@@ -14,7 +14,6 @@
 #include "http/routes/accounts/links.hpp"
 #include "http/routes/accounts/users.hpp"
 #include "http/routes/inputs.hpp"
-#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -123,8 +122,7 @@ Reply complete_confirmation(Context& context, const Request& request, const Json
   // A link from before a change of address says nothing about the present one.
   if (!account.state.address_changed_at) co_await note_proof(context, account);
   const auto issued_s = context.claimed_session(request).value_or(Session{}).issued_s;
-  if (issued_s && counts_by_proof(context))
-    set_session_cookie(context, response, *confirmed.state, *issued_s * 1'000);
+  if (issued_s) set_session_cookie(context, response, *confirmed.state, *issued_s * 1'000);
   co_return response;
 }
 

@@ -23,7 +23,6 @@
 #include "http/routes/inputs.hpp"
 #include "http/routes/reader.hpp"
 #include "http/routes/sessions.hpp"
-#include "http/routes/standing.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -172,6 +171,19 @@ RouteTask<Email> sign_in_name(Context& context, const Credentials& credentials) 
   co_return tl::unexpected{problem(former.error())};
 }
 
+// Staff share a network with their visitors, so an account that has signed in from there has an
+// allowance of its own when the network's is used up.
+std::optional<Response> past_sign_in_limit(Context& context, const Request& request) {
+  RateLimiter& sign_ins = context.allowances[Allowance::sign_ins];
+  auto wait_s = sign_ins.refuse(request.client, context.market.now());
+  if (!wait_s) return std::nullopt;
+  const auto typed = validate_sign_in(json_body(context, request).value_or(JsonValue{}));
+  if (typed && context.sign_in_guard->knows(typed->account.text, request.client))
+    wait_s = sign_ins.refuse("account " + typed->account.text, context.market.now());
+  if (!wait_s) return std::nullopt;
+  return too_many_requests(*wait_s);
+}
+
 // POST /api/users/signin {email, password, secondFactor?}  ->  200 | 400 | 403 | 429 | 503
 Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
   Market& market = context.market;
@@ -193,8 +205,7 @@ Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
     if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
     if (!verified) continue;
     co_await require_code(context, body, *account);
-    if (account->state.confirmed && counts_by_proof(context))
-      context.allowances[Allowance::sign_ins].give_back(request.client);
+    if (account->state.confirmed) context.allowances[Allowance::sign_ins].give_back(request.client);
     // Nobody waits for this, because the next sign-in tries again.
     if (const Language language = language_of(request);
         !account->state.language && !language.tag().empty())
@@ -245,7 +256,7 @@ void set_session_cookie(const Context& context, Response& response, const Accoun
                         TimeMs issued_at) {
   Session session{account.user, account.email, std::nullopt};
   session.version = account.session_version;
-  session.is_confirmed = account.confirmed && counts_by_proof(context);
+  session.is_confirmed = account.confirmed;
   const auto token = issue_token(context.options.auth, session, issued_at);
   set_cookie(response, context.options.auth, session_cookie(context.options.auth, token));
 }
@@ -269,7 +280,8 @@ RouteTask<> refuse_wrong_password(Context& context, const Request& request, Emai
 
 void add_user_routes(Routes& routes) {
   routes.on("POST", "/api/users/signup", {sign_up, sign_up_limit, json_body}, claims_key)
-      .on("POST", "/api/users/signin", {sign_in, sign_in_limit, json_body}, harmless_repeats)
+      .on("POST", "/api/users/signin", {sign_in, Guard{past_sign_in_limit}, json_body},
+          harmless_repeats)
       .on("POST", "/api/users/signout", {sign_out, current_session}, harmless_repeats)
       .on("GET", "/api/users/currentuser", {get_current_user, current_session});
 }

@@ -16,20 +16,18 @@
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sales/placing.hpp"
 #include "http/routes/sessions.hpp"
-#include "http/routes/standing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
 namespace guest_routes {
 namespace {
 
-// POST /api/guests  ->  201 | 403 | 429
-Reply post_visitor(Context& context, const Request& request) {
+// POST /api/guests  ->  201 | 403
+Reply post_visitor(Context& context, const Request&) {
   if (context.market.rules.guest_places_max == 0)
     co_return error_response(403, code::account_required,
                              phrase("Sign in to order from this shop"));
   const TimeMs now = context.market.now();
-  co_await limit_rate(context, request, Allowance::sign_ups);
   const OrderId id{context.market.ids.new_ticket_id().bytes()};
   co_return private_json(201, json_of([&](JsonWriter& json) {
                            json.begin_object().field(
@@ -48,8 +46,6 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   wanted = co_await with_additions(std::move(wanted), body, context.options.validation);
   auto contact = co_await read_guest(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
-  // Each order can name another address, and so is limited like a sign-up.
-  co_await limit_rate(context, request, Allowance::guest_orders);
 
   const ShowId show = wanted.show_id();
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
@@ -60,20 +56,15 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
               order_fingerprint(context, checkout.wanted, contact), context.deadline());
   checkout.once = scoped_to(show.slot(), key, once);
   checkout.guest = guest_details(context, request, show, contact);
-  const auto placed =
-      co_await attempt(place_as(context, request, body, session.user, std::move(checkout)));
-  if (!placed) {
-    context.allowances[Allowance::guest_orders].give_back(request.client);
-    co_return placed.error();
-  }
+  const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
   // A repeat gets the first link, even if that has been revoked.
-  const auto token = co_await attempt(guest_token(context.call_by({}), {placed->id, 0}));
+  const auto token = co_await attempt(guest_token(context.call_by({}), {placed.id, 0}));
   if (!token) co_return problem(failed_with(Failure::unknown).value());
   auto response = private_json(201, json_of([&](JsonWriter& json) {
-                                 json.begin_object().field("orderId", placed->id.hex());
+                                 json.begin_object().field("orderId", placed.id.hex());
                                  json.field("token", *token).end_object();
                                }));
-  response.header("Location", "/api/orders/" + placed->id.hex());
+  response.header("Location", "/api/orders/" + placed.id.hex());
   co_return response;
 }
 

@@ -74,7 +74,7 @@ Reply post_card(Context& context, const Request& request, const JsonValue& body,
                 const Principal& caller) {
   const auto form = co_await read_gift_card(body, context.options.validation);
   const UserId seller{std::string{request.path_param("id")}};
-  const auto shopper = co_await shopper_of(context, request, body, caller, seller);
+  const auto shopper = co_await shopper_of(context, body, caller, seller);
   const auto claimed = co_await attempt_of(context, request);
   const GiftCardOrder wanted{seller,
                              form.value,

@@ -20,8 +20,8 @@ RouteTask<Principal> buyer_or_staff(Context& context, const Request& request) {
   co_return Principal{visitor.user};
 }
 
-RouteTask<Shopper> shopper_of(Context& context, const Request& request, const JsonValue& body,
-                              Principal caller, UserId seller) {
+RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal caller,
+                              UserId seller) {
   Shopper shopper;
   if (const auto payment = body.find("payment"); payment && !FormReader::is_blank(*payment)) {
     shopper.is_staff = true;
@@ -32,7 +32,6 @@ RouteTask<Shopper> shopper_of(Context& context, const Request& request, const Js
     co_return tl::unexpected{not_authorized()};
   } else if (is_visitor(*caller.user)) {
     shopper.contact = co_await read_guest(body);
-    co_await limit_rate(context, request, Allowance::guest_orders);
   } else {
     FormReader form{body, code::invalid_contact};
     form.refuse_given({"name", "email", "address", "taxId", "country"},

@@ -18,8 +18,8 @@ struct Shopper {
   Contact contact = {};  // of a guest
 };
 // It checks staff's role, and the limits on the addresses that guests and staff enter.
-RouteTask<Shopper> shopper_of(Context& context, const Request& request, const JsonValue& body,
-                              Principal caller, UserId seller);
+RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal caller,
+                              UserId seller);
 // The token of a new order's link. It is empty unless the shopper is its guest.
 RouteTask<std::string> token_for(Context& context, const Shopper& shopper, OrderId order);
 

@@ -43,14 +43,6 @@ GuestDetails guest_details(const Context& context, const Request& request, const
           {"guest-" + to_hex(hash.substr(0, visitor_hash_bytes))}};
 }
 
-tl::expected<void, Response> limit_rate(Context& context, const Request& request,
-                                        Allowance allowance) {
-  if (counts_by_proof(context)) return {};
-  const auto wait_s = context.allowances[allowance].refuse(request.client, context.market.now());
-  if (wait_s) return tl::unexpected{too_many_requests(*wait_s)};
-  return {};
-}
-
 RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact) {
   if (contact.email.empty()) co_return {};
   if (const auto wait_s =

@@ -27,10 +27,6 @@ RouteTask<> complete_checkout(Context& context, const Request& request, const Js
 // For a request with a visitor's token. Without the network, which complete_checkout() adds.
 [[nodiscard]] GuestDetails guest_details(const Context& context, const Request& request,
                                          const ShowId& show, const Contact& contact);
-// 429 past the allowance. A shop that counts by proof limits what visitors hold, and so need not
-// limit how many there are.
-[[nodiscard]] tl::expected<void, Response> limit_rate(Context& context, const Request& request,
-                                                      Allowance allowance);
 // 429 if the seller's box office has entered too many addresses, each of which is sent mail.
 RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact& contact);
 

@@ -330,8 +330,8 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   if (all_nodes_read_release_0_4())
     wanted.category = show.categories.at(ticket.state->seat.category).name;
   if (show.details.tax) wanted.tax_rate = show.details.tax->rate;
-  if (hold.counting && !hold.counting->pool.text.empty()) wanted.pool = hold.counting->pool;
-  if (!all_nodes_read(Ticket::Command{wanted})) wanted.pool.reset();
+  if (hold.counting && !hold.counting->pool.text.empty() && all_nodes_read_release_0_6())
+    wanted.pool = hold.counting->pool;
   const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {

@@ -1,0 +1,143 @@
+"""Input is stored or refused, and never dropped."""
+import re
+import sys
+import unittest
+
+from fair_shop import ROOT, SHOW, FairShop, outcome, places
+
+sys.path[:0] = [str(ROOT / "tests/routes")]
+
+from drawing import hall, row, stage  # noqa: E402
+from operations import OPERATIONS  # noqa: E402
+
+QUESTIONS = [{"id": "meal", "text": "Meal"}, {"id": "seat", "text": "Needs", "perTicket": True}]
+
+
+class Shop(FairShop):
+    settings = FairShop.settings | {"rate.requests_per_second_per_client": "10000"}
+
+    def setUp(self):
+        super().setUp()
+        self.show, self.buyer = self.seller.publish(questions=QUESTIONS), self.member()
+
+    def assert_refused(self, answer, code, field, message=""):
+        self.assertEqual(outcome(answer), f"400 {code}")
+        self.assertEqual(answer.json["errors"][0]["field"], field)
+        self.assertIn(message, answer.json["errors"][0]["message"])
+
+
+class UnknownNames(Shop):
+    def test_a_field_is_refused_with_the_nearest_name(self):
+        order = places(self.show)
+        for body, field, nearest in (
+                (order | {"promoCode": "SPRING"}, "promoCode", "code"),
+                (order | {"Answers": {}}, "Answers", "answers"),
+                (order | {"items": [{"quantity": 1, "togehter": True}]}, "items[0].togehter",
+                 "together"),
+                (order | {"exchange": {"order": "x"}}, "exchange.order", "orderId")):
+            self.assert_refused(self.buyer.call("POST", "orders", **body), "unknown_field", field,
+                                f"Did you mean {nearest}?")
+        self.assertEqual(self.available(self.show), 50)
+
+    def test_a_parameter_is_refused_with_the_nearest_name(self):
+        self.assert_refused(self.buyer.call("GET", "tickets?limt=1"), "unknown_parameter", "limt",
+                            "Did you mean limit?")
+        self.assertEqual(self.buyer.tries("GET", "tickets?_=1"), "200")
+
+    def test_no_operation_succeeds_with_an_unknown_name(self):
+        for operation in OPERATIONS:
+            if not operation.path.startswith("/api/") or operation.id == "receiveStripeEvent":
+                continue
+            path = re.sub(r"{\w+}", self.show, operation.path.removeprefix("/api/"))
+            caller = self.operator if path.startswith("admin/") else self.seller
+            with self.subTest(operation.id):
+                self.assertRegex(caller.tries(operation.method, f"{path}?zzz=1"), "^4")
+                if operation.method != "GET":
+                    self.assertRegex(caller.tries(operation.method, path, zzz=1), "^4")
+
+    def test_the_session_is_checked_first(self):
+        self.assertEqual(self.browser().tries("POST", "orders", zzz=1), "401 not_authorized")
+
+    def test_a_resource_can_be_sent_back_as_it_was_read(self):
+        production = self.seller.does(
+            "POST", "productions", title="Hamlet", venue="Hall", timeZone="UTC",
+            dates=["2037-06-14T19:30"], categories=[{"name": "Floor", "price": 20, "capacity": 5}])
+        code = self.seller.does("POST", "codes", code="SPRING", percentOff=10)
+        for path in (f"shows/{self.show}", f"productions/{production['id']}", f"codes/{code['id']}",
+                     f"tickets/{self.seller.sell()}", f"organisations/{self.seller.id}",
+                     "seller/gift-cards", "seller/sites"):
+            with self.subTest(path):
+                self.node.call("PUT", f"/api/{path}", self.seller.does("GET", path),
+                               self.seller.headers, 200)
+        self.seller.does("POST", "shows", **self.seller.does("GET", f"shows/{self.show}"))
+
+    def test_a_read_only_field_alone_is_refused(self):
+        self.assert_refused(self.seller.call("PUT", f"shows/{self.show}", capacity=9),
+                            "unknown_field", "capacity", "read-only")
+
+
+class FieldsThatDoNotApply(Shop):
+    def test_they_are_refused(self):
+        ticket, order = self.seller.sell(), places(self.show)
+        sale = order | {"payment": "cash"}
+        for caller, path, body, field, value in (
+                (self.buyer, "orders", {"ticketId": ticket}, "code", "SPRING"),
+                (self.buyer, "orders", {"ticketId": ticket}, "answers", {"meal": "Fish"}),
+                (self.buyer, "orders", order, "address", "1 High Street"),
+                (self.buyer, "orders", order, "invoice", True),
+                (self.seller, "box-office/sales", sale, "payBy", "2037-01-01"),
+                (self.seller, "box-office/sales", sale, "invoice", True)):
+            with self.subTest(path=path, field=field):
+                self.assert_refused(caller.call("POST", path, **body | {field: value}),
+                                    "invalid_order", field)
+        self.assert_refused(self.buyer.call("POST", f"sellers/{self.seller.id}/gift-cards",
+                                            amount=20, email="friend@example.com"),
+                            "invalid_contact", "email")
+
+    def test_a_counter_sale_keeps_its_answers_with_or_without_a_name(self):
+        for payment in ("cash", "terminal", "complimentary", "later"):
+            for contact in ({}, {"name": "Kim Lee"}):
+                sale = self.seller.does("POST", "box-office/sales", payment=payment, **contact,
+                                        answers={"meal": "Fish"}, ticketAnswers=[{"seat": "Aisle"}],
+                                        **places(self.show))
+                stored = self.seller.call("GET", f"orders/{sale['orderId']}/payment").text
+                self.assertTrue("Fish" in stored and "Aisle" in stored, (payment, contact))
+
+
+class Bounds(Shop):
+    def test_a_plan_is_kept_whole_or_refused(self):
+        draft = self.seller.does("POST", "shows", **SHOW, categories=[{"name": "Floor", "price": 5}])
+        path = f"shows/{draft['id']}"
+
+        def polygon(corners):
+            points = [{"x": n, "y": n * n % 97} for n in range(corners)]
+            return {"shape": "polygon", "polygon": {"points": points}}
+
+        for query in ("", "?drawn=true"):
+            def upload(*areas, query=query):
+                return self.seller.call("PUT", f"{path}/seats{query}",
+                                        **hall(row("A", [1, 2]), areas=areas))
+
+            self.assertEqual(outcome(upload(polygon(200))), "200")
+            self.assertEqual(len(self.seller.does("GET", f"{path}/plan")["areas"][0]["corners"]), 200)
+            for areas, message in (([polygon(201)], "at most 200 corners"),
+                                   ([stage(0)] * 1001, "areas"),
+                                   ([stage(0) | {"capacity": 10**6}], "capacity"),
+                                   ([stage(0) | {"text": {"text": "x" * 500}}], "text of a shape")):
+                answer = upload(*areas)
+                self.assertEqual(answer.status, 400, message)
+                self.assertIn(message, answer.text)
+
+    def test_a_search_says_when_more_orders_match(self):
+        show = self.seller.publish(capacity=100)
+        for sales, truncated in (50, None), (1, "true"):
+            for _ in range(sales):
+                self.seller.does("POST", "box-office/sales", payment="cash", name="Kim Lee",
+                                 **places(show))
+            found = self.seller.call("POST", "seller/orders/search", text="lee")
+            self.assertEqual((len(found.json), found.headers.get("Usher-Truncated")),
+                             (50, truncated))
+
+
+if __name__ == "__main__":
+    unittest.main()
