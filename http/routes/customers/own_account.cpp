@@ -33,9 +33,7 @@ Reply download(Context& context, const Request& request, const AccountRow& accou
   const UserId& user = account.state.user;
   constexpr std::string_view path = "/api/users/me/export";
   const auto scope = scope_of(context.history(), request, path, user.text);
-  PageLimits limits = context.options.pages;
-  limits.any_parameters = true;
-  auto page = co_await read_page(request, limits, scope);
+  auto page = co_await read_page(request, context.options.pages, scope);
   page.limit = Holdings::rows_max;
   page.client = user.text;
   if (const auto wait_s =
