@@ -50,9 +50,12 @@ info:
     A request that was refused may be repeated under its key. Only a declined payment stays declined:
     another try with the same card is another request, with a key of its own.
 
+    **Unknown input**: a field or query parameter that an operation does not list is 400, and so is a
+    repeated parameter. Parameters that begin with `_` are ignored. A resource that was read can be sent
+    back with its read-only fields. An operator can add a `reason` to any request, for the audit log.
+
     **Paging**: lists are arrays; when there may be more, `Link: <url>; rel="next"` gives the next page. Cursors
-    are opaque, and valid only for the same list, order and search; any other is 400. So is an unknown
-    or repeated parameter; names that begin with `_` are ignored. A cursor from before a backup was
+    are opaque, and valid only for the same list, order and search; any other is 400. A cursor from before a backup was
     restored is 410. The `after` of a history is a version rather than a cursor, so it remains
     valid after a restore.
 
@@ -1125,6 +1128,7 @@ paths:
       tags: [tickets]
       operationId: getTicket
       summary: One ticket, reserved or not.
+      description: A show's ticket is public only while it is on resale. Otherwise it is 404, except for its buyer, its holder, the seller's staff, the operator and a service with the scope `events`.
       parameters:
         - {$ref: '#/components/parameters/Consistency'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -1201,6 +1205,7 @@ paths:
       tags: [tickets]
       operationId: getTicketHistory
       summary: The ticket's events, by version.
+      description: Of a show's ticket, staff see all events. Others see those of their own order and of resale offers, if they may read the ticket.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/AfterVersion'}
@@ -1834,7 +1839,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}, exchange: {$ref: '#/components/schemas/Exchange'}}}
+            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, address: {type: string}, taxId: {type: string}, country: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}, exchange: {$ref: '#/components/schemas/Exchange'}}}
             example: {showId: 6650a1b2c3d4e5f601234567, items: [{category: Adult, quantity: 2}], name: A. Buyer, email: buyer@example.com}
       responses:
         '201':
@@ -1983,6 +1988,8 @@ paths:
       responses:
         '200':
           description: At most 50 orders, newest first.
+          headers:
+            Usher-Truncated: {description: 'Present if more orders match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
@@ -5883,6 +5890,8 @@ paths:
       responses:
         '200':
           description: At most 50 orders.
+          headers:
+            Usher-Truncated: {description: 'Present if more orders match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
@@ -8058,6 +8067,7 @@ components:
         - `invalid_precondition`: A condition is empty, or not supported by this operation.
         - `invalid_parameter`: A query parameter has an invalid value.
         - `unknown_parameter`: There is no such query parameter.
+        - `unknown_field`: The body has a field that the operation does not store.
         - `invalid_cursor`: Not a cursor, or one of another list.
         - `history_gone`: A cursor of another history: start over.
         - `invalid_subscription`: A field of a request about a subscription is missing or wrong.
@@ -8894,12 +8904,20 @@ components:
             properties:
               category: {type: string}
               quantity: {type: integer}
+              together: {type: boolean}
               ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
-        name: {type: string, description: 'A guest must give this and `email`.'}
+        name: {type: string, description: 'A guest must give this and `email`. An account gives neither.'}
         email: {type: string}
+        address: {type: string}
+        taxId: {type: string}
+        country: {type: string}
         termsVersion: {$ref: '#/components/schemas/Id'}
         answers: {$ref: '#/components/schemas/GivenAnswers'}
         ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}}
+        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Seats in their own categories.}
+        code: {type: string, description: Must be empty.}
+        extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}, description: Must be empty.}
+        payLater: {type: boolean, description: Must be false.}
         payment: {type: string, enum: [basket], description: Makes it a sale of the box office.}
     SeasonOrder:
       type: object
@@ -8945,8 +8963,11 @@ components:
       required: [amount]
       properties:
         amount: {type: [number, string], description: 'At most 10,000, or 1,000,000 in a currency without decimals.'}
-        name: {type: string, description: 'A guest must give this and `email`.'}
+        name: {type: string, description: 'A guest must give this and `email`. An account gives neither.'}
         email: {type: string}
+        address: {type: string}
+        taxId: {type: string}
+        country: {type: string}
         payment: {type: string, enum: [cash, terminal], description: 'Makes it a sale of the box office, which is paid at once.'}
     GiftCardBalance:
       type: object

@@ -60,7 +60,6 @@ MarketOptions runtime_options(const Config& config) {
                    .shows_per_account_max = config.shows.per_account_max,
                    .sellers_need_approval = config.sellers_need_approval(),
                    .guest_places_max = config.orders.guest_places_max,
-                   .counts_by_proof = !config.is_course(),
                    .can_prove = config.mail.is_on(),
                    .answers_kept_ms = config.orders.answers_kept_ms,
                    .is_venue = config.accounts.single_venue};

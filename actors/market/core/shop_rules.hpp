@@ -16,7 +16,6 @@ struct ShopRules {
   std::size_t shows_per_account_max = 0;  // drafts and upcoming shows
   bool sellers_need_approval = false;
   std::size_t guest_places_max = 100;  // unpaid, per network address; 0: no guest checkout
-  bool counts_by_proof = false;        // see standing.hpp
   bool can_prove = false;              // the shop sends mail
   // After the show; 0: until the buyer is erased.
   DurationMs answers_kept_ms = DurationMs{365} * 86'400'000;

@@ -138,7 +138,7 @@ Reply get_season(Context& context, const Request& request, const SeasonId& id) {
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 429 | 503
 Reply post_season_order(Context& context, const Request& request, const JsonValue& body,
                         const Principal& caller, const SeasonId& id) {
-  const auto shopper = co_await shopper_of(context, request, body, caller, seller_in(request));
+  const auto shopper = co_await shopper_of(context, body, caller, seller_in(request));
   if (shopper.is_staff && body.text_of("payment") != "basket")
     co_return field_error(code::invalid_order, phrase("A season is paid by a basket"), "payment");
   const Invocation call = context.call_by(caller);

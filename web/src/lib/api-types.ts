@@ -652,7 +652,10 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** One ticket, reserved or not. */
+        /**
+         * One ticket, reserved or not.
+         * @description A show's ticket is public only while it is on resale. Otherwise it is 404, except for its buyer, its holder, the seller's staff, the operator and a service with the scope `events`.
+         */
         get: operations["getTicket"];
         /**
          * Change title and price; both are required.
@@ -677,7 +680,10 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** The ticket's events, by version. */
+        /**
+         * The ticket's events, by version.
+         * @description Of a show's ticket, staff see all events. Others see those of their own order and of resale offers, if they may read the ticket.
+         */
         get: operations["getTicketHistory"];
         put?: never;
         post?: never;
@@ -1432,7 +1438,7 @@ export interface paths {
         put?: never;
         /**
          * Give the ticket to another account.
-         * @description With `tickets.transfer_needs_confirmation`, the recipient gets no code until their address is
+         * @description The recipient gets no code until their address is
          *     confirmed. If the shop also sends no mail, an unconfirmed recipient is 400 `address_unconfirmed`.
          */
         post: operations["transferTicket"];
@@ -2059,7 +2065,7 @@ export interface paths {
         put?: never;
         /**
          * Mail an invitation, which works once and for seven days.
-         * @description It replaces an open invitation to the same address. With `accounts.invitation_needs_address`, only the account with that address can accept it.
+         * @description It replaces an open invitation to the same address. Only the account with that address can accept it.
          */
         post: operations["inviteMember"];
         delete?: never;
@@ -4809,7 +4815,7 @@ export interface paths {
         };
         /**
          * Prometheus metrics.
-         * @description May be configured to need the operator token.
+         * @description Public only in the course's profile.
          */
         get: operations["getMetrics"];
         put?: never;
@@ -5001,6 +5007,7 @@ export interface components {
          *     - `invalid_precondition`: A condition is empty, or not supported by this operation.
          *     - `invalid_parameter`: A query parameter has an invalid value.
          *     - `unknown_parameter`: There is no such query parameter.
+         *     - `unknown_field`: The body has a field that the operation does not store.
          *     - `invalid_cursor`: Not a cursor, or one of another list.
          *     - `history_gone`: A cursor of another history: start over.
          *     - `invalid_subscription`: A field of a request about a subscription is missing or wrong.
@@ -5935,14 +5942,26 @@ export interface components {
             items: {
                 category: string;
                 quantity?: number;
+                together?: boolean;
                 ticketIds?: components["schemas"]["Id"][];
             }[];
-            /** @description A guest must give this and `email`. */
+            /** @description A guest must give this and `email`. An account gives neither. */
             name?: string;
             email?: string;
+            address?: string;
+            taxId?: string;
+            country?: string;
             termsVersion?: components["schemas"]["Id"];
             answers?: components["schemas"]["GivenAnswers"];
             ticketAnswers?: components["schemas"]["GivenAnswers"][];
+            /** @description Seats in their own categories. */
+            ticketIds?: components["schemas"]["Id"][];
+            /** @description Must be empty. */
+            code?: string;
+            /** @description Must be empty. */
+            extras?: components["schemas"]["WantedExtra"][];
+            /** @description Must be false. */
+            payLater?: boolean;
             /**
              * @description Makes it a sale of the box office.
              * @enum {string}
@@ -5988,9 +6007,12 @@ export interface components {
         GiftCardForm: {
             /** @description At most 10,000, or 1,000,000 in a currency without decimals. */
             amount: number | string;
-            /** @description A guest must give this and `email`. */
+            /** @description A guest must give this and `email`. An account gives neither. */
             name?: string;
             email?: string;
+            address?: string;
+            taxId?: string;
+            country?: string;
             /**
              * @description Makes it a sale of the box office, which is paid at once.
              * @enum {string}
@@ -7672,7 +7694,7 @@ export interface components {
                     id: components["schemas"]["Id"];
                     price: components["schemas"]["Price"];
                 };
-                /** @description With `api.strict = false`, only an order for a show has this field and `lines`. */
+                /** @description In the course's profile, only an order for a show has this field and `lines`. */
                 total?: number;
                 /** @description All its tickets. `ticket` is the first. */
                 lines?: {
@@ -10876,8 +10898,16 @@ export interface operations {
                 "application/json": {
                     name: string;
                     email: string;
+                    address?: string;
+                    taxId?: string;
+                    country?: string;
                     showId?: components["schemas"]["Id"];
-                    items?: Record<string, never>[];
+                    items?: {
+                        category?: string;
+                        quantity?: number;
+                        together?: boolean;
+                        ticketIds?: components["schemas"]["Id"][];
+                    }[];
                     ticketIds?: components["schemas"]["Id"][];
                     code?: string;
                     extras?: components["schemas"]["WantedExtra"][];
@@ -11109,6 +11139,8 @@ export interface operations {
             /** @description At most 50 orders, newest first. */
             200: {
                 headers: {
+                    /** @description Present if more orders match. Narrow the text, or give `showId`. */
+                    "Usher-Truncated"?: "true";
                     [name: string]: unknown;
                 };
                 content: {
@@ -16826,6 +16858,8 @@ export interface operations {
             /** @description At most 50 orders. */
             200: {
                 headers: {
+                    /** @description Present if more orders match. Narrow the text, or give `showId`. */
+                    "Usher-Truncated"?: "true";
                     [name: string]: unknown;
                 };
                 content: {

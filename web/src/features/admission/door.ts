@@ -262,7 +262,7 @@ export class Door {
    */
   private async otherShowOf(ticketId: string): Promise<string | null> {
     if (this.showId || this.line === 'offline' || this.tickets.has(ticketId)) return null;
-    const read = async <T>(path: string): Promise<T> => (await send<T>('GET', path, { patience_ms: answer_ms_max })).data;
+    const read = async <T>(path: string): Promise<T> => (await send<T>('GET', path, { bearer: this.token, organisation: this.organisation, patience_ms: answer_ms_max })).data;
     try {
       const { showId, title } = await read<Ticket>(`/api/tickets/${ticketId}`);
       if (!showId) return null;
@@ -348,8 +348,8 @@ export class Door {
       if (endsAccess(error)) throw error;
       return this.list?.names;
     });
-    list.keys = (await send<TicketKeys>('GET', '/api/ticket-keys')).data.keys;
-    if (this.showId) list.show = await send<List['show']>('GET', `/api/shows/${this.showId}`).then(({ data }) => data, () => this.list?.show);
+    list.keys = (await send<TicketKeys>('GET', '/api/ticket-keys', options)).data.keys;
+    if (this.showId) list.show = await send<List['show']>('GET', `/api/shows/${this.showId}`, options).then(({ data }) => data, () => this.list?.show);
     await this.saved.write(this.name, list).catch(() => undefined);
     if (this.saved.isRefused) return; // since the list was read
     this.isListFresh = true;
