@@ -1,7 +1,8 @@
-// The real binary with the gateway "stripe", and a server that stands in for Stripe.
+// The real binary, and a server that stands in for Stripe.
 #include <doctest/doctest.h>
 #include <httplib.h>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <functional>
@@ -21,39 +22,36 @@ using namespace usher::integration;
 
 namespace {
 
-// Charges once per idempotency key, as Stripe does; `trouble` may answer instead, or after it. Its
-// search finds every charge.
+// Charges each intent once, as Stripe does. `trouble` may answer a confirmation instead.
 class Stripe {
  public:
   using Trouble = std::function<bool(const httplib::Request&, httplib::Response&, int nth)>;
 
   explicit Stripe(Trouble trouble) : trouble_(std::move(trouble)) {
-    server_.Post(
-        "/v1/charges", [this](const httplib::Request& request, httplib::Response& response) {
-          const auto key = request.get_header_value("Idempotency-Key");
-          int nth = 0;
-          {
-            const std::lock_guard lock{mutex_};
-            nth = ++asked_[key];
-            keys_seen_.insert(request.get_header_value("Authorization"));
-          }
-          if (trouble_(request, response, nth)) return;
-          response.set_content(R"({"id":")" + charge(request) + R"(","paid":true,"captured":true})",
-                               "application/json");
-        });
-    server_.Get(
-        "/v1/charges/search", [this](const httplib::Request& request, httplib::Response& response) {
-          const std::lock_guard lock{mutex_};
-          ++searches_;
-          const auto query = request.get_param_value("query");
-          std::string found;
-          for (const auto& [key, id] : charges_) {
-            const auto payment = key.substr(std::string{"usher-charge-"}.size());
-            if (query.find(payment) != std::string::npos)
-              found = R"({"id":")" + id + R"(","metadata":{"payment":")" + payment + R"("}})";
-          }
-          response.set_content("{\"data\":[" + found + "]}", "application/json");
-        });
+    using httplib::Request, httplib::Response;
+    const auto reply = [](Response& response, const Json& body) {
+      response.set_content(body.dump(), "application/json");
+    };
+    server_.Post("/v1/payment_methods", [=](const Request& request, Response& response) {
+      reply(response, {{"id", "pm_" + request.get_param_value("card[token]")}});
+    });
+    server_.Post("/v1/payment_intents", [=, this](const Request& request, Response& response) {
+      reply(response, create(request));
+    });
+    server_.Post(R"(/v1/payment_intents/(\w+)/confirm)",
+                 [=, this](const Request& request, Response& response) {
+                   if (trouble_(request, response, count(request))) return;
+                   reply(response, end_in("succeeded", request));
+                 });
+    server_.Post(R"(/v1/payment_intents/(\w+)/cancel)",
+                 [=, this](const Request& request, Response& response) {
+                   reply(response, end_in("canceled", request));
+                 });
+    server_.Get(R"(/v1/payment_intents/(\w+))",
+                [=, this](const Request& request, Response& response) {
+                  const std::lock_guard lock{mutex_};
+                  reply(response, intents_.at(request.matches[1]));
+                });
     port_ = server_.bind_to_any_port("127.0.0.1");
     thread_ = std::thread{[this] { server_.listen_after_bind(); }};
     while (!server_.is_running()) std::this_thread::yield();
@@ -65,24 +63,11 @@ class Stripe {
   Stripe(const Stripe&) = delete;
   Stripe& operator=(const Stripe&) = delete;
 
-  // Takes the money, for `trouble` that loses the answer.
-  std::string charge(const httplib::Request& request) {
-    const std::lock_guard lock{mutex_};
-    const auto key = request.get_header_value("Idempotency-Key");
-    amount_ = request.get_param_value("amount");
-    currency_ = request.get_param_value("currency");
-    return charges_.try_emplace(key, "ch_" + std::to_string(charges_.size() + 1)).first->second;
-  }
-
   [[nodiscard]] int asked() const {
     const std::lock_guard lock{mutex_};
     int times = 0;
     for (const auto& [key, count] : asked_) times += count;
     return times;
-  }
-  [[nodiscard]] int searches() const {
-    const std::lock_guard lock{mutex_};
-    return searches_;
   }
   [[nodiscard]] std::string currency() const {
     const std::lock_guard lock{mutex_};
@@ -90,7 +75,8 @@ class Stripe {
   }
   [[nodiscard]] std::size_t charges() const {
     const std::lock_guard lock{mutex_};
-    return charges_.size();
+    return static_cast<std::size_t>(std::ranges::count_if(
+        intents_, [](const auto& each) { return each.second.at("status") == "succeeded"; }));
   }
   [[nodiscard]] std::string amount() const {
     const std::lock_guard lock{mutex_};
@@ -102,8 +88,7 @@ class Stripe {
   }
   // A node that is its customer.
   [[nodiscard]] Arguments arguments(const Arguments& settings = {}) const {
-    Arguments all{"--set", "payments.gateway=stripe",
-                  "--set", "payments.stripe_base_url=http://127.0.0.1:" + std::to_string(port_),
+    Arguments all{"--set", "payments.stripe_base_url=http://127.0.0.1:" + std::to_string(port_),
                   "--set", "payments.wait=50s",
                   "--set", "payments.settle_retry_min=50ms",
                   "--set", "payments.settle_retry_max=200ms"};
@@ -115,17 +100,44 @@ class Stripe {
   }
 
  private:
+  Json create(const httplib::Request& request) {
+    const std::lock_guard lock{mutex_};
+    const auto sent = [&](const char* name) { return request.get_param_value(name); };
+    amount_ = sent("amount");
+    currency_ = sent("currency");
+    const std::string payment = sent("metadata[payment]");
+    const Json intent{{"object", "payment_intent"},
+                      {"id", "pi_" + payment},
+                      {"status", "requires_payment_method"},
+                      {"amount", std::stoll(amount_)},
+                      {"amount_received", std::stoll(amount_)},
+                      {"currency", currency_},
+                      {"latest_charge", "ch_" + payment},
+                      {"metadata", {{"order", sent("metadata[order]")}, {"payment", payment}}}};
+    return intents_.try_emplace("pi_" + payment, intent).first->second;
+  }
+  int count(const httplib::Request& confirmation) {
+    const std::lock_guard lock{mutex_};
+    keys_seen_.insert(confirmation.get_header_value("Authorization"));
+    return ++asked_[confirmation.get_header_value("Idempotency-Key")];
+  }
+  Json end_in(const char* status, const httplib::Request& request) {
+    const std::lock_guard lock{mutex_};
+    Json& intent = intents_.at(request.matches[1]);
+    if (intent.at("status") == "requires_payment_method") intent["status"] = status;
+    return intent;
+  }
+
   Trouble trouble_;
   httplib::Server server_;
   std::thread thread_;
   int port_ = 0;
   mutable std::mutex mutex_;
-  std::map<std::string, std::string> charges_;  // by idempotency key
-  std::map<std::string, int> asked_;
+  std::map<std::string, Json> intents_;
+  std::map<std::string, int> asked_;  // confirmations, by idempotency key
   std::set<std::string> keys_seen_;
   std::string amount_;
   std::string currency_;
-  int searches_ = 0;
 };
 
 bool answer(httplib::Response& response, int status, const std::string& json) {
@@ -198,10 +210,11 @@ TEST_CASE("given a traced payment, then the gateway and the log go on with its t
 
 TEST_CASE("given a card that Stripe declines, then the buyer reads why and may pay with another") {
   const Stripe stripe{[](const httplib::Request& request, httplib::Response& response, int) {
-    if (request.get_param_value("source") != "tok_declined") return false;
+    if (request.get_param_value("payment_method") != "pm_tok_declined") return false;
     response.status = 402;
-    response.set_content(R"({"error":{"message":"Your card has insufficient funds."}})",
-                         "application/json");
+    response.set_content(
+        R"({"error":{"type":"card_error","message":"Your card has insufficient funds."}})",
+        "application/json");
     return true;
   }};
   const TempDir folder;
@@ -219,14 +232,11 @@ TEST_CASE("given a card that Stripe declines, then the buyer reads why and may p
 
 TEST_CASE(
     "given answers that are lost after the charge, then the order is paid by that one charge") {
-  // Charged, but the answer comes after the client has given up, five times: past one call's
-  // attempts, so that the order itself asks again.
+  // The first confirmations fail, and the next one is answered after the client has given up.
   const Stripe stripe{[](const httplib::Request&, httplib::Response& response, int nth) {
-    if (nth > 5) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds{500});  // a slow gateway
-    if (nth % 2 != 0) return false;                               // charged, and told too late
-    response.status = 500;
-    return true;
+    if (nth < 3) return answer(response, 503, "");
+    std::this_thread::sleep_for(std::chrono::milliseconds{500});
+    return false;
   }};
   const TempDir folder;
   const ServerProcess server{folder / "data", stripe.arguments({"payments.stripe_timeout=300ms"}),
@@ -263,35 +273,12 @@ TEST_CASE("given an amount that Stripe refuses, then the buyer is told and the t
   }
 }
 
-// Its ticket was held for 23 hours.
-TEST_CASE("given 201 and nothing more, then the buyer is told, and the ticket comes free") {
-  Stripe* gateway = nullptr;
-  Stripe stripe{[&](const httplib::Request& request, httplib::Response& response, int) {
-    gateway->charge(request);
-    return answer(response, 201, "");
-  }};
-  gateway = &stripe;
-  const TempDir folder;
-  const ServerProcess server{folder / "data", stripe.arguments({"payments.let_go_after=1s"}),
-                             with_stripe_key()};
-  Client seller{server.port(), "seller"}, buyer{server.port(), "buyer"};
-  const auto ticket = seller.offer();
-  const auto order = buyer.reserve(ticket);
-  const auto refused = buyer.pay(order);
-  CHECK(refused.status == 402);
-  CHECK(refused.text.find("you get the money back") != std::string::npos);
-  CHECK(status_of(buyer, order) == "cancelled");
-  CHECK(comes_free(buyer, ticket));
-  CHECK(buyer.pay(order).status == 400);
-  CHECK(stripe.charges() == 1);
-}
-
 TEST_CASE("given a price that could never be paid, then it is refused when it is offered") {
   const Stripe stripe{[](auto&, auto&, int) { return false; }};
   const TempDir folder;
   const ServerProcess server{
       folder / "data",
-      stripe.arguments({"payments.amounts=checked", "tickets.price_minor_max=9000000000000"}),
+      stripe.arguments({"server.profile=shop", "tickets.price_minor_max=9000000000000"}),
       with_stripe_key()};
   Client seller{server.port(), "seller"};
   const auto offered = [&](const Json& price) {
@@ -314,13 +301,11 @@ TEST_CASE("given a price that could never be paid, then it is refused when it is
 TEST_CASE("given poisonous answers for one order, then others are paid, and so is that one later") {
   std::atomic<bool> is_ill{true};
   const Stripe stripe{[&](const httplib::Request& request, httplib::Response& response, int nth) {
-    if (!is_ill || request.get_param_value("source") != "tok_poison") return false;
-    const std::vector<std::string> poison = {R"({"id":"ch_9","paid":null,"captured":true})",
-                                             R"({"id":7,"paid":true})",
-                                             R"({"id":"ch_9","paid":"yes"})",
-                                             R"([{"id":"ch_9"}])",
-                                             R"({"id":"ch_9","captured":{}})",
-                                             "\xff\xfe{"};
+    if (!is_ill || request.get_param_value("payment_method") != "pm_tok_poison") return false;
+    const std::vector<std::string> poison = {
+        R"({"id":"pi_9","status":null})", R"({"id":7,"paid":true})",
+        R"({"id":"ch_9","paid":"yes"})",  R"([{"id":"ch_9"}])",
+        R"({"id":"ch_9","captured":{}})", "\xff\xfe{"};
     return answer(response, 200, poison[static_cast<std::size_t>(nth) % poison.size()]);
   }};
   const TempDir folder;
@@ -335,36 +320,11 @@ TEST_CASE("given poisonous answers for one order, then others are paid, and so i
     const auto order = buyer.reserve(seller.offer());
     CHECK(buyer.pay(order).status == 201);
   }
-  CHECK(server.logs("paid=null"));
-  CHECK(figure(buyer, "usher_gateway_unknown_total") >= 5);
+  CHECK(server.logs("unexpected gateway reply"));
+  CHECK(figure(buyer, "usher_gateway_anomalies_total") >= 5);
   CHECK(figure(buyer, "usher_oldest_unsettled_payment_seconds") > 0);
   is_ill = false;
   CHECK(becomes(buyer, poisoned, "complete"));
-}
-
-TEST_CASE("given 3-D Secure or a wrong key, then the buyer reads what to do and nothing is held") {
-  const Stripe stripe{[](const httplib::Request& request, httplib::Response& response, int) {
-    if (request.get_param_value("source") == "tok_european")
-      return answer(response, 402,
-                    R"({"error":{"type":"card_error","code":"authentication_required"}})");
-    if (request.get_param_value("source") == "tok_wrong_key")
-      return answer(response, 401, R"({"error":{"message":"Invalid API Key: sk_test_of_ours"}})");
-    return false;
-  }};
-  const TempDir folder;
-  const ServerProcess server{folder / "data", stripe.arguments(), with_stripe_key()};
-  Client seller{server.port(), "seller"}, buyer{server.port(), "buyer"};
-  const auto order = buyer.reserve(seller.offer());
-  const auto european = buyer.pay(order, "tok_european");
-  CHECK(european.status == 402);
-  CHECK(european.text.find("3-D Secure") != std::string::npos);
-  const auto wrong_key = buyer.pay(order, "tok_wrong_key");
-  CHECK(wrong_key.status == 402);
-  CHECK(wrong_key.text.find("Payments cannot be taken at the moment") != std::string::npos);
-  CHECK(server.logs("NO PAYMENT CAN BE TAKEN"));
-  CHECK(server.log().find("sk_test_of_ours") == std::string::npos);
-  CHECK(figure(buyer, "usher_gateway_misconfigured_total") == 1);
-  CHECK(buyer.pay(order).status == 201);
 }
 
 // Found in use: a thousand yen were charged as 100,000, and 1000.50 yen were accepted.
@@ -373,7 +333,7 @@ TEST_CASE("given another currency, then prices have its decimals wherever they s
   const TempDir folder;
   {
     ServerProcess server{folder / "data",
-                         stripe.arguments({"payments.amounts=checked", "payments.currency=jpy"}),
+                         stripe.arguments({"server.profile=shop", "payments.currency=jpy"}),
                          with_stripe_key()};
     Client seller{server.port(), "seller"}, buyer{server.port(), "buyer"};
     const auto half = seller.post("/api/tickets", {{"title", "Concert"}, {"price", 1000.5}});
@@ -409,26 +369,6 @@ TEST_CASE("given another currency, then prices have its decimals wherever they s
       run_usher({"serve", "--data", (folder / "other").string(), "--set", "payments.currency=clf"});
   CHECK(unknown.status == 2);
   CHECK(unknown.err.find("payments.currency") != std::string::npos);
-}
-
-TEST_CASE("given a charge whose answer is lost and whose key is forgotten, then it is looked up") {
-  Stripe* self = nullptr;
-  Stripe stripe{[&](const httplib::Request& request, httplib::Response& response, int) {
-    (void)self->charge(request);
-    return answer(response, 500, "{}");
-  }};
-  self = &stripe;
-  const TempDir folder;
-  const ServerProcess server{folder / "data",
-                             stripe.arguments({"payments.gateway_key_life=1s",
-                                               "payments.look_up_after=1s", "payments.wait=100ms"}),
-                             with_stripe_key()};
-  Client seller{server.port(), "seller"}, buyer{server.port(), "buyer"};
-  const auto order = buyer.reserve(seller.offer());
-  CHECK(buyer.pay(order).status == 503);
-  CHECK(becomes(buyer, order, "complete"));
-  CHECK(stripe.searches() >= 1);
-  CHECK(stripe.charges() == 1);
 }
 
 TEST_CASE("given a payment that nobody can settle, then the operator does, and it is on record") {

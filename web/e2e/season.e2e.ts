@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { payoutSettings } from './payments/parties';
+import { with_payouts } from './payments/parties';
 import { expectReconciled, openShop } from './payments/scene';
 import { card_numbers, interceptStripe } from './stripe/inBrowser';
 import { openBrowser, Visitor } from './support/browser';
@@ -94,7 +94,7 @@ async function sellForCash(page: Page, category: string, count: number, total: n
 }
 
 test('a theatre runs twelve nights, and its invoices, reports, payouts and books agree to the cent', { timeout: 600_000 }, async () => {
-  const settings = { ...payoutSettings('held'), 'payments.platform_fee_basis_points': 100 * commission_percent, 'payments.currency': 'eur' };
+  const settings = { ...with_payouts, 'payments.platform_fee_basis_points': 100 * commission_percent, 'payments.currency': 'eur' };
   const [shop, browser] = await Promise.all([openShop({ withPage: true, production: true, settings }), openBrowser()]);
   onTestFinished(() => browser.close());
   const arrive = async (name: string): Promise<Visitor> => {

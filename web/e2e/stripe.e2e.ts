@@ -1,81 +1,54 @@
-// Paying by Stripe: its card form in the page under the page's policy, its charges behind the node.
-// Both ends stand on this machine; what is in between is real.
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { afterAll, expect, test } from 'vitest';
-import { withNode } from './support/house';
+// Paying by Stripe: its card form in the page under the page's policy, and its intents behind the node.
+import type { Browser } from 'playwright-core';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { quick } from './payments/scene';
+import { Shop } from './payments/shop';
+import { card_numbers, interceptStripe } from './stripe/inBrowser';
+import { openBrowser, Visitor } from './support/browser';
+import { Client, newEmail } from './support/client';
 
-const publishable_key = 'pk_test_of_the_browser_tests';
+let browser: Browser;
+let shop: Shop;
 
-const charges: { key: string; source: string | null; amount: string | null }[] = [];
-const bank = createServer((request, response) => {
-  let text = '';
-  request.on('data', (part: Buffer) => (text += part.toString()));
-  request.on('end', () => {
-    const form = new URLSearchParams(text);
-    charges.push({ key: String(request.headers['idempotency-key']), source: form.get('source'), amount: form.get('amount') });
-    const refused = form.get('source') === 'tok_from_card_form_0002';
-    response.writeHead(refused ? 402 : 200, { 'Content-Type': 'application/json' });
-    response.end(JSON.stringify(refused ? { error: { message: 'Your card was declined.' } } : { id: `ch_${charges.length}`, paid: true, captured: true }));
-  });
+beforeAll(async () => {
+  [browser, shop] = await Promise.all([openBrowser(), Shop.open({ withPage: true, settings: quick })]);
+  return () => Promise.all([browser.close(), shop.close()]);
 });
-await new Promise<void>((done) => bank.listen(0, '127.0.0.1', done));
-afterAll(() => bank.close());
 
-// What Stripe.js does as far as the page can see: a field in the page, and a token for what it holds.
-const stripe_js = `window.Stripe = (key) => ({
-  elements: () => ({ create: () => {
-    const input = document.createElement('input');
-    input.setAttribute('aria-label', 'Card number');
-    return { input, mount: (target) => target.append(input), destroy: () => input.remove(), update() {} };
-  } }),
-  createToken: async ({ input }) => !input.isConnected
-    ? { error: { message: 'The card form is gone.' } }
-    : input.value
-    ? { token: { id: 'tok_from_card_form_' + input.value.slice(-4) } }
-    : { error: { message: 'Your card number is incomplete.' } },
-});`;
-
-const house = withNode(
-  ...['--set', 'payments.gateway=stripe'],
-  ...['--set', `payments.stripe_base_url=http://127.0.0.1:${(bank.address() as AddressInfo).port}`],
-  ...['--set', `payments.stripe_publishable_key=${publishable_key}`],
-);
+async function buyerOf(title: string, price: number): Promise<{ ada: Visitor; path: string }> {
+  const client = await Client.signUp(shop.node().url, newEmail('ada'));
+  const ada = await Visitor.arrive(browser, shop.node().url, client.email);
+  onTestFinished(() => ada.leave());
+  await ada.context.addCookies([{ ...client.sessionCookie, url: shop.node().url, httpOnly: true }]);
+  await interceptStripe(ada.context, shop.stripe.ledger);
+  const order = await client.order((await client.sell(title, price)).id);
+  return { ada, path: `/orders/${order.id}` };
+}
 
 test('a card is given to Stripe in the page, and charged once by the node', async () => {
-  const [ada, client] = await house.signedIn('ada');
-  const order = await client.order((await client.sell('By Card', 12.34)).id);
-  await ada.page.route('https://js.stripe.com/**', (route) => route.fulfill({ contentType: 'text/javascript', body: stripe_js }));
-  await ada.goto(`/orders/${order.id}`);
+  const { ada, path } = await buyerOf('By Card', 12.34);
+  await ada.goto(path);
   const pay = ada.page.getByRole('button', { name: 'Pay $12.34' });
   await ada.page.getByLabel('Card number').waitFor();
   expect(await ada.page.getByText('pretend').count()).toBe(0);
   await pay.click();
   await ada.page.getByText('Your card number is incomplete.').waitFor();
-  await ada.page.getByLabel('Card number').fill('4000 0000 0000 0002');
+  await ada.page.getByLabel('Card number').fill(card_numbers.chargeDeclined);
   await pay.click();
   await ada.page.getByText('The bank says: Your card was declined.').waitFor();
-  await ada.page.getByLabel('Card number').fill('4242 4242 4242 4242');
+  await ada.page.getByLabel('Card number').fill(card_numbers.visa);
   await pay.click();
   await ada.page.getByText('It is yours').waitFor();
-  expect(charges.map(({ source, amount }) => [source, amount])).toEqual([
-    ['tok_from_card_form_0002', '1234'],
-    ['tok_from_card_form_4242', '1234'],
-  ]);
-  expect(new Set(charges.map(({ key }) => key)).size).toBe(2);
+  expect(shop.stripe.ledger.kept()).toBe(1234);
+  expect(ada.problems).toEqual([]);
 });
 
 test('a card form that cannot be loaded can be tried again', async () => {
-  const [ada, client] = await house.signedIn('ada');
-  const order = await client.order((await client.sell('Blocked', 5)).id);
-  let failures = 1;
-  await ada.page.route('https://js.stripe.com/**', (route) =>
-    failures-- > 0 ? route.fulfill({ status: 503 }) : route.fulfill({ contentType: 'text/javascript', body: stripe_js }),
-  );
-  await ada.goto(`/orders/${order.id}`);
+  const { ada, path } = await buyerOf('Blocked', 5);
+  await ada.page.route('https://js.stripe.com/**', (route) => route.fulfill({ status: 503 }), { times: 1 });
+  await ada.goto(path);
   await ada.page.getByText('Stripe’s card form could not be loaded').waitFor();
   expect(await ada.page.getByRole('button', { name: 'Pay $5.00' }).isDisabled()).toBe(true);
-  ada.problems.length = 0; // the browser logs the script that did not come
   await ada.page.getByRole('button', { name: 'Try again' }).click();
   await ada.page.getByLabel('Card number').waitFor();
 });

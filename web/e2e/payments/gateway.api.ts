@@ -5,7 +5,7 @@ import type { Intent, Refund } from '../stripe/objects';
 import { typeErrors } from '../stripe/parameters';
 import { errorReply, type Reply } from '../stripe/standIn';
 import { sendWebhook } from '../stripe/webhooks';
-import { Parties, payoutSettings } from './parties';
+import { Parties, with_payouts } from './parties';
 import { approve, challenge_card, expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
 
 const create = 'POST /v1/payment_intents';
@@ -78,7 +78,7 @@ describe('intents', () => {
   });
 
   test('a stored 500 on confirming does not hold the ticket for ever', async () => {
-    const shop = await openShop({ webhooks: 'off', settings: { 'payments.wait': '100ms', 'orders.lifetime': '3s', 'payments.look_up_after': '500ms', 'payments.let_go_after': '1s' } });
+    const shop = await openShop({ webhooks: 'off', settings: { 'payments.wait': '100ms', 'orders.lifetime': '3s', 'payments.let_go_after': '1s' } });
     shop.stripe.faults.set(confirm, failure);
     const { pay, isForSale, kept } = await Purchase.ordered(shop);
     await pay();
@@ -288,7 +288,7 @@ describe('refunds and disputes', () => {
   });
 
   test.each(['sent', 'off'] as const)('a refund that is made but answered with 500 is booked once (webhooks %s)', async (webhooks) => {
-    const shop = await openShop({ webhooks, settings: { 'payments.look_up_after': '500ms' } });
+    const shop = await openShop({ webhooks });
     const { refund, sale } = await Purchase.paid(shop);
     shop.stripe.failOnce('POST /v1/refunds', (execute) => execute() && failure());
     await refund();
@@ -317,12 +317,14 @@ describe('refunds and disputes', () => {
   test('dashboard refunds are shown and taken from the seller, and only a full one voids the ticket', async () => {
     const shop = await openShop({ settings: with_connect });
     const { seller, account } = await onboardedSeller(shop);
-    const { intent, sale } = await Purchase.paid(shop, { seller });
+    const { intent, sale, payOut } = await Purchase.paid(shop, { seller });
     shop.stripe.ledger.createRefund({ payment_intent: intent.id, amount: 500 });
     await expect.poll(sale).toMatchObject({ refunded: 5, net: 14.25, refunds: [{ source: 'gateway' }], items: [{ status: 'valid' }] });
-    await expect.poll(() => account.balance).toBe(1425);
-    shop.stripe.ledger.createRefund({ payment_intent: intent.id, reverse_transfer: true, refund_application_fee: true });
+    await payOut();
+    expect(account.balance).toBe(1425);
+    shop.stripe.ledger.createRefund({ payment_intent: intent.id });
     await expect.poll(sale).toMatchObject({ refunded: 20, net: 0, items: [{ status: 'void' }] });
+    await payOut();
     await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
     await expectReconciled(shop);
     expect(account.balance).toBe(0);
@@ -331,13 +333,13 @@ describe('refunds and disputes', () => {
   test.each([['won', 'valid', 19], ['lost', 'void', 0]] as const)('a dispute blocks refunds; once %s, the ticket is %s and the seller has %d', async (status, ticket, net) => {
     const shop = await openShop({ settings: with_connect });
     const { seller, account } = await onboardedSeller(shop);
-    const { intent, sale, refund } = await Purchase.paid(shop, { seller });
+    const { intent, sale, refund, payOut } = await Purchase.paid(shop, { seller });
     const dispute = shop.stripe.ledger.openDispute(intent);
     await expect.poll(sale).toMatchObject({ disputes: [{ status: 'open', amount: 20 }] });
     expect((await refund()).code).toBe('payment_disputed');
     shop.stripe.ledger.closeDispute(dispute, status);
     await expect.poll(sale).toMatchObject({ net, disputes: [{ status }], items: [{ status: ticket }] });
-    await expect.poll(() => account.balance).toBe(net * 100);
+    await expect.poll(() => payOut().then(() => account.balance)).toBe(net * 100);
     await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
     await expectReconciled(shop);
   });
@@ -353,7 +355,8 @@ describe('payouts and amounts', () => {
     expect((await seller.call('POST', '/api/tickets', { title: 'Early', price: 20 })).code).toBe('seller_not_ready');
     shop.stripe.forgetIdempotencyKeys();
     const { account } = shop.stripe.ledger.onboard((await start()).body.url);
-    const { refund } = await Purchase.paid(shop, { seller });
+    const { refund, payOut } = await Purchase.paid(shop, { seller });
+    await payOut();
     expect([shop.stripe.ledger.accounts.size, account.balance]).toEqual([1, 2000]);
     await refund();
     await expect.poll(() => account.balance).toBe(0);
@@ -371,7 +374,8 @@ describe('payouts and amounts', () => {
     const shop = await openShop({ settings: { ...with_connect, 'payments.currency': currency } });
     const { seller, account } = await onboardedSeller(shop);
     for (const bad of refused) expect((await seller.call('POST', '/api/tickets', { title: 'Bad', price: bad })).status, bad).toBe(400);
-    const { intent, refund, sale, kept } = await Purchase.paid(shop, { seller, price });
+    const { intent, refund, sale, kept, payOut } = await Purchase.paid(shop, { seller, price });
+    await payOut();
     expect(intent).toMatchObject({ amount: sent, currency });
     expect(account.balance).toBeCloseTo((Number((await sale()).net) * sent) / Number(price));
     await refund();
@@ -414,52 +418,6 @@ describe('payouts and amounts', () => {
       await expect.poll((await Purchase.paid(shop, { card })).sale).toMatchObject({ disputes: [{ status: outcome }] });
     }
     expect(shop.stripe.calls).toEqual([]);
-  });
-});
-
-describe('the deprecated charges gateway', () => {
-  const charges = { 'payments.gateway': 'stripe', 'payments.wait': '100ms', 'payments.look_up_after': '200ms' };
-
-  test('it warns, and its charges settle and can be refunded after a switch to intents', async () => {
-    const shop = await openShop({ webhooks: 'off', settings: charges });
-    expect(shop.node().log).toContain('deprecated');
-    shop.stripe.faults.set('POST /v1/charges', () => 'reset');
-    const { pay, status, refund, refunds } = await Purchase.ordered(shop);
-    expect((await pay('tok_visa')).status).toBe(503);
-    await shop.restart({ settings: { 'payments.gateway': 'stripe_intents' } });
-    shop.stripe.faults.clear();
-    await expect.poll(status).toBe('complete');
-    await refund();
-    await expect.poll(refunds).toEqual(['succeeded']);
-    expect([...shop.stripe.ledger.charges.values()]).toMatchObject([{ payment_intent: null, amount_refunded: 2000 }]);
-    await expectReconciled(shop);
-  });
-
-  test('a charge that Stripe completes long after answering 500 is refunded', async () => {
-    const shop = await openShop({ webhooks: 'off', settings: { ...charges, 'payments.look_up_lag': '500ms', 'payments.let_go_after': '500ms', 'payments.gateway_key_life': '1s' } });
-    const { pay, history } = await Purchase.ordered(shop);
-    let complete: (() => Reply) | undefined;
-    shop.stripe.failOnce('POST /v1/charges', (execute) => {
-      complete = execute;
-      return failure();
-    });
-    await pay('tok_visa');
-    await expect.poll(history).toContain('payment_declined');
-    expect(complete?.().status).toBe(200);
-    await expect.poll(() => shop.stripe.ledger.kept()).toBe(0);
-  });
-
-  test('without search, a charge is found behind 1,200 newer ones', async () => {
-    const shop = await openShop({ webhooks: 'off', settings: charges });
-    const { pay, status } = await Purchase.ordered(shop);
-    shop.stripe.faults.set('GET /v1/charges/search', () => errorReply(400, 'invalid_request_error'));
-    shop.stripe.failOnce('POST /v1/charges', (execute) => {
-      execute();
-      for (let i = 0; i < 1200; ++i) shop.stripe.ledger.createCharge({ amount: 100, currency: 'usd', source: 'tok_visa' });
-      return failure();
-    });
-    await pay('tok_visa');
-    await expect.poll(status).toBe('complete');
   });
 });
 
@@ -533,22 +491,17 @@ test('three nodes: parallel payments, events and refunds have one effect each, a
 });
 
 test('every kind of call has the pinned version and parameters that the official client’s types accept', async () => {
-  const shop = await openShop({ settings: { 'payments.gateway': 'stripe' } });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger, calls } = shop.stripe;
-  const charged = await Purchase.paid(shop, { card: 'tok_visa' });
-  await shop.restart({ settings: { ...with_connect, 'payments.gateway': 'stripe_intents' } });
-  const switchedAt = calls.length;
   const { seller, account } = await onboardedSeller(shop);
-  await charged.refund();
   await (await Purchase.paid(shop, { seller, card: 'tok_visa' })).refund();
   ledger.closeDispute(ledger.openDispute((await Purchase.paid(shop, { seller })).intent), 'lost');
   const abandoned = await Purchase.challenged(shop, { seller });
   await abandoned.cancel();
-  await expect.poll(() => [abandoned.intent.status, account.balance, ledger.refunds.size]).toEqual(['canceled', 0, 2]);
+  await expect.poll(() => [abandoned.intent.status, account.balance, ledger.refunds.size]).toEqual(['canceled', 0, 1]);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toEqual([]);
   await expectReconciled(shop);
 
-  await shop.restart({ settings: payoutSettings('held') });
   ledger.requiresCardPayments = true;
   const held = await Parties.gather(shop);
   await held.seller.caller.ok('POST', '/api/seller/dashboard');
@@ -563,8 +516,8 @@ test('every kind of call has the pinned version and parameters that the official
   await shop.node().kill();
 
   const posts = calls.filter(({ endpoint }) => endpoint.startsWith('POST'));
-  expect(new Set(posts.map(({ endpoint }) => endpoint)).size).toBe(11);
+  expect(new Set(posts.map(({ endpoint }) => endpoint)).size).toBe(10);
   expect(posts.filter(({ key, endpoint }) => !key && !/_links|cancel/.test(endpoint))).toEqual([]);
-  expect(calls.slice(switchedAt).filter(({ version }) => version !== api_version)).toEqual([]);
+  expect(calls.filter(({ version }) => version !== api_version)).toEqual([]);
   expect(await typeErrors(calls)).toEqual([]);
 });

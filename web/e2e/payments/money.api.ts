@@ -3,14 +3,14 @@ import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { OpenDispute, Pass } from '../../src/lib/schema';
 import { is_long_run } from '../support/longRun';
 import { addressOf, openInbox } from './inbox';
-import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
+import { booksOf, expectBooksAgree, Parties, with_payouts } from './parties';
 import { onboardedSeller, openShop, Purchase, quick } from './scene';
 import { Shop } from './shop';
 
-describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
+describe('with payouts', () => {
   let shop: Shop;
   beforeAll(async () => {
-    shop = await Shop.open({ settings: { ...quick, ...payoutSettings(mode) } });
+    shop = await Shop.open({ settings: { ...quick, ...with_payouts } });
     return () => shop.close();
   });
   afterEach(() => expectBooksAgree(shop));
@@ -19,7 +19,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     const { first, second, buy, resell, cancelShow, balances, afterPayouts } = await Parties.gather(shop);
     await resell(await buy(first));
     await buy(second);
-    expect(await afterPayouts()).toEqual(mode === 'held' ? [-10000, -16000, 0, 26000] : [-4300, -16000, 19000, 1300]);
+    expect(await afterPayouts()).toEqual([-10000, -16000, 0, 26000]);
     await cancelShow();
     await expect.poll(balances).toEqual([0, 0, 0, 0]);
   });
@@ -105,7 +105,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expect.poll(() => shop.stripe.webhooks.pending).toBe(0);
     expect((await offer(bought)).code).toBe('payment_disputed');
     await release();
-    expect(await afterPayouts()).toEqual(mode === 'held' ? [0, 0, 0, 0] : [0, 0, 9500, -9500]);
+    expect(await afterPayouts()).toEqual([0, 0, 0, 0]);
     await expectBooksAgree(shop);
     shop.stripe.ledger.closeDispute(dispute, 'won');
     await expect.poll(afterPayouts).toEqual([-10000, 0, 9500, 500]);
@@ -185,7 +185,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
 
 test('an appeal is listed and mailed with its deadline until it is decided', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger } = shop.stripe;
   const { first, seller, buy } = await Parties.gather(shop);
   const [bought, payee] = [await buy(first), await addressOf(seller)];
@@ -206,7 +206,7 @@ test('an appeal is listed and mailed with its deadline until it is decided', asy
 });
 
 test('a payment by hand during a dispute is recorded only on request, and no refund follows it', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { first, buy, places, cancelShow } = await Parties.gather(shop);
   const { id, intent } = await buy(first, places(1));
   shop.stripe.ledger.openDispute(intent);
@@ -223,7 +223,7 @@ test('a payment by hand during a dispute is recorded only on request, and no ref
 // Stripe reports the dispute while the cluster is still at the version of release 0.3.0.
 test.runIf(is_long_run)('a seller who is told of an old reversal also hears that its dispute was won on appeal', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ nodes: 3, settings: { ...payoutSettings('direct'), ...mail, 'cluster.version_max': 12 } });
+  const shop = await openShop({ nodes: 3, settings: { ...with_payouts, ...mail, 'cluster.version_max': 12 } });
   const { ledger } = shop.stripe;
   const { seller, account } = await onboardedSeller(shop);
   const address = await addressOf({ caller: seller });

@@ -7,7 +7,7 @@ import { expectReconciled, onboardedSeller, with_connect } from './scene';
 import type { Answer, Caller, Settings, Shop } from './shop';
 
 /** The fee is 5%, and payouts run only when a test asks. */
-export const payoutSettings = (mode: 'held' | 'direct'): Settings => ({ ...with_connect, 'payments.hold_payouts': mode === 'held', 'payments.payout_every': '0s' });
+export const with_payouts: Settings = { ...with_connect, 'payments.payout_every': '0s' };
 
 export interface Party {
   caller: Caller;

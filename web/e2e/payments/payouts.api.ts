@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import type { SellerBalance } from '../../src/lib/schema';
 import type { BalanceTransaction, Transfer } from '../stripe/objects';
 import { errorReply } from '../stripe/standIn';
-import { booksOf, expectBooksAgree, Parties, type Party, payoutSettings } from './parties';
-import { expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
+import { booksOf, expectBooksAgree, Parties, type Party, with_payouts } from './parties';
+import { expectReconciled, onboardedSeller, openShop, Purchase } from './scene';
 
 const transfer = 'POST /v1/transfers';
 const in_euros = { settlement: { currency: 'eur', rate: 0.8 } };
 const balanceOf = ({ caller }: Party) => caller.ok<SellerBalance>('GET', '/api/seller/balance');
 
 test('a transfer is made once, whether its reply is malformed, a stored 500 or a refusal', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { stripe } = shop;
   stripe.ledger.requiresCardPayments = true;
   const { first, seller, buy, release, afterPayouts, balances } = await Parties.gather(shop);
@@ -48,40 +48,33 @@ test('a transfer is made once, whether its reply is malformed, a stored 500 or a
   await expectBooksAgree(shop);
 });
 
-test('a refused reversal is tried again under a new key, and one by hand is recorded', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct') });
+test('a refused reversal is tried again under a new key', async () => {
+  const shop = await openShop({ settings: with_payouts });
   const { ledger, calls } = shop.stripe;
-  const { first, seller, buy, balances } = await Parties.gather(shop);
+  const { first, seller, buy, payOutSeller, runPayouts, afterPayouts } = await Parties.gather(shop);
   const { intent, debt } = await buy(first);
-  ledger.payOut(seller.account);
+  await payOutSeller();
   ledger.closeDispute(ledger.openDispute(intent), 'lost');
+  await expect.poll(debt).toMatchObject({ payeeDebt: 95 });
+  await runPayouts();
   const reversals = () => calls.filter(({ endpoint }) => endpoint.endsWith('/reversals'));
-  await expect.poll(() => reversals()[0]?.status).toBe(400);
-  expect(await debt()).toMatchObject({ payeeDebt: 95 });
+  expect(reversals()[0]?.status).toBe(400);
   await expectBooksAgree(shop);
   ledger.topUp(seller.account, 9500);
-  await expect.poll(balances).toEqual([0, 0, 0, 0]);
+  await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
   expect(reversals().at(-1)?.key).not.toBe(reversals()[0]?.key);
   await expect.poll(debt).toBeUndefined();
-
-  // A reversal in Stripe's dashboard leaves the seller with a claim.
-  await buy(first);
-  ledger.reverse([...ledger.transfers.values()].at(-1) as Transfer, { amount: 2000, refund_application_fee: true });
-  expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* \(repaired\)\n.*: 1 difference/);
-  expect(await balanceOf(seller)).toMatchObject({ live: { due: 19, paid: 76 } });
   await expectBooksAgree(shop);
 });
 
-test('with another settlement currency, direct payouts are reversed in proportion and fees are converted', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct'), stripe: in_euros });
+test('with another settlement currency, fees are converted', async () => {
+  const shop = await openShop({ settings: with_payouts, stripe: in_euros });
   const { ledger } = shop.stripe;
   const { first, seller, buy, places } = await Parties.gather(shop);
   const [disputed, refunded] = [await buy(first, places(2)), await buy(first)];
-  expect(seller.account.balance).toBe(22800);
   await refunded.refund(seller.caller, { amount: 25 });
   ledger.closeDispute(ledger.openDispute(disputed.intent, 10000), 'lost');
   await expect.poll(disputed.sale).toMatchObject({ net: 95, payout: { debt: 0 } });
-  expect(seller.account.balance).toBe(13300);
   await expectReconciled(shop);
   // 22.56 euros of fees are 28.20 dollars.
   expect([ledger.balance.fees, await shop.metric('usher_gateway_anomalies_total')]).toEqual([2256, 0]);
@@ -89,7 +82,7 @@ test('with another settlement currency, direct payouts are reversed in proportio
 });
 
 test('with another settlement currency, held payouts are converted, and reversed in proportion', async () => {
-  const shop = await openShop({ settings: payoutSettings('held'), stripe: in_euros });
+  const shop = await openShop({ settings: with_payouts, stripe: in_euros });
   const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
   const { refund } = await buy(first);
   await release();
@@ -101,7 +94,7 @@ test('with another settlement currency, held payouts are converted, and reversed
 });
 
 test('reconciliation finds a cent that moved differently, records a reversal by hand, and ignores other money', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger } = shop.stripe;
   const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
   const { id } = await buy(first);
@@ -129,7 +122,7 @@ test('reconciliation finds a cent that moved differently, records a reversal by 
 });
 
 test('a transfer that Stripe completes after its payee was blocked is posted during the block', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
   const { currentUser } = await seller.caller.ok<{ currentUser: { id: string } }>('GET', '/api/users/currentuser');
   await buy(first);
@@ -150,11 +143,13 @@ test('a transfer that Stripe completes after its payee was blocked is posted dur
 });
 
 test('with payouts, the reseller is paid the price less the fee, and the seller keeps the first sale', async () => {
-  const shop = await openShop({ settings: with_connect });
+  const shop = await openShop({ settings: with_payouts });
   const [first, second] = [await onboardedSeller(shop), await onboardedSeller(shop)];
-  const { ticketId } = await Purchase.paid(shop, { seller: first.seller, buyer: second.seller });
+  const { ticketId, payOut } = await Purchase.paid(shop, { seller: first.seller, buyer: second.seller });
   await second.seller.ok('POST', `/api/tickets/${ticketId}/resale`, { price: 30 });
   const resale = await Purchase.paid(shop, { seller: second.seller, ticketId });
+  await payOut();
+  await resale.payOut();
   expect([first.account.balance, second.account.balance]).toEqual([1900, 2850]);
   expect((await resale.refund({}, first.seller)).status).toBe(401);
   expect((await resale.refund({}, second.seller)).status).toBe(401);

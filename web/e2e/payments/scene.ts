@@ -96,5 +96,10 @@ export class Purchase {
   refunds = async (): Promise<string[]> => (await this.sale()).refunds.map(({ status }) => status);
   history = async (): Promise<string[]> => (await this.buyer.ok<{ event: string }[]>('GET', `/api/orders/${this.id}/history`)).map(({ event }) => event);
   isForSale = async (): Promise<boolean> => (await this.buyer.ok<Ticket>('GET', `/api/tickets/${this.ticketId}`)).orderId === undefined;
+  /** Releases the proceeds and runs the payouts. */
+  payOut = async (): Promise<void> => {
+    await this.shop.operator.ok('POST', `/api/admin/orders/${this.id}/instructions`, { instruction: 'release', reason: 'Delivered' });
+    await this.shop.operator.ok('POST', '/api/admin/payouts');
+  };
   kept = (): number => this.shop.stripe.ledger.kept(this.id);
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { errorReply } from '../../stripe/standIn';
 import { addressOf, openInbox } from '../inbox';
-import { booksOf, expectBooksAgree, payoutSettings } from '../parties';
+import { booksOf, expectBooksAgree, with_payouts } from '../parties';
 import { onboardedSeller, openShop, Purchase } from '../scene';
 import { recover } from './recovery';
 
@@ -115,11 +115,12 @@ test('the buyer of a lost order whose dashboard refund had failed is told when t
 });
 
 test('a seller’s debt for a lost payment that was charged back is recorded again', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger } = shop.stripe;
   const restore = await shop.backUp();
   const { seller, account } = await onboardedSeller(shop);
   const lost = await Purchase.paid(shop, { seller });
+  await lost.payOut();
   ledger.payOut(account);
   ledger.closeDispute(ledger.openDispute(lost.intent), 'lost');
   await restore();

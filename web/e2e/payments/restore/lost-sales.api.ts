@@ -3,29 +3,31 @@ import { expect, test } from 'vitest';
 import type { SellerBalance } from '../../../src/lib/schema';
 import { find } from '../../stripe/objects';
 import { addressOf, openInbox } from '../inbox';
-import { booksOf, expectBooksAgree, Parties, payoutSettings } from '../parties';
+import { booksOf, expectBooksAgree, Parties, with_payouts } from '../parties';
 import { onboardedSeller, openShop, Purchase } from '../scene';
 import { isWaiting, recover, settleReturned } from './recovery';
 
 test('a lost payment is refunded although its seller has withdrawn it, and becomes the seller’s debt', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct') });
+  const shop = await openShop({ settings: with_payouts });
   const { seller, account } = await onboardedSeller(shop);
   const debt = async () => (await seller.ok<SellerBalance>('GET', '/api/seller/balance')).live.debt;
   const restore = await shop.backUp();
   const lost = await Purchase.paid(shop, { seller });
+  await lost.payOut();
   shop.stripe.ledger.payOut(account);
   await restore();
   expect((await recover(shop)).output).toMatch(/it is owed to the buyer \(repaired\)/);
   await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
-  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
+  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ overpaid: [{ amount: 19, accountId: account.id }] });
   await expectBooksAgree(shop);
   shop.stripe.ledger.topUp(account, 1900);
+  await shop.operator.ok('POST', '/api/admin/payouts');
   await expect.poll(async () => [account.balance, await debt()]).toEqual([0, 0]);
   await expectBooksAgree(shop);
 });
 
 test('a payout to a seller whom the restore has lost is recorded, and taken back with its lost sale', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const restore = await shop.backUp();
   const seller = await shop.person();
   const { url } = await seller.ok<{ url: string }>('POST', '/api/seller/onboarding', { returnUrl: `${shop.node().url}/sales` });
@@ -42,9 +44,9 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
   await expectBooksAgree(shop);
 });
 
-test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller whose accounts are lost hear of their sales', async (mode) => {
+test('with payouts, a seller and a reseller whose accounts are lost hear of their sales', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const restore = await shop.backUp();
   const { first, seller, buy, resell, release, afterPayouts } = await Parties.gather(shop);
   const [resellerAddress, sellerAddress] = [await addressOf(first), await addressOf(seller)];
@@ -56,7 +58,7 @@ test.each(['held', 'direct'] as const)('with payouts %s, a seller and a reseller
   await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
   expect((await inbox.take(sellerAddress, /^Sale undone/)).text).toContain('includes your account');
   expect((await inbox.take(resellerAddress, /^Resale undone/)).text).not.toContain('yours again');
-  if (mode === 'held') for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
+  for (const address of [resellerAddress, sellerAddress]) await inbox.take(address, /^Payout taken back/);
 });
 
 test('without payouts a seller hears of a lost sale, and mail to someone without an address is listed as failed', async () => {
@@ -73,7 +75,7 @@ test('without payouts a seller hears of a lost sale, and mail to someone without
 });
 
 test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until the restored shop knows of its refunds', async (mode) => {
-  const shop = await openShop({ settings: mode === 'off' ? {} : payoutSettings(mode) });
+  const shop = await openShop({ settings: mode === 'off' ? {} : with_payouts });
   const payee = async () => (mode === 'off' ? shop.person() : (await onboardedSeller(shop)).seller);
   const [seller, buyer, next] = [await payee(), await payee(), await shop.person()];
   const [refunded, offered] = [await Purchase.paid(shop, { seller, buyer }), await Purchase.paid(shop, { seller, buyer })];
@@ -94,7 +96,7 @@ test.each(['held', 'off'] as const)('with payouts %s, no ticket is resold until 
 
 test('a reseller is told that the restored ticket is still on offer', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { first, second, buy, offer } = await Parties.gather(shop);
   const bought = await buy(first);
   await expect.poll(async () => (await offer(bought)).status).toBe(200);
@@ -126,7 +128,7 @@ test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is 
 
 test('a show is cancelled again after a restore, although its first cancellation had less to refund', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { first, seller, buy, places, cancelShow, balances } = await Parties.gather(shop);
   const pair = await buy(first, places(2));
   const restore = await shop.backUp();

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { find, type Intent, type Transfer } from '../../stripe/objects';
 import { errorReply } from '../../stripe/standIn';
 import { addressOf, openInbox } from '../inbox';
-import { expectBooksAgree, Parties, payoutSettings } from '../parties';
+import { expectBooksAgree, Parties, with_payouts } from '../parties';
 import { openShop, Purchase } from '../scene';
 import type { Shop } from '../shop';
 import { isWaiting, recover } from './recovery';
@@ -18,10 +18,10 @@ function paymentElsewhere({ stripe: { ledger } }: Shop, digit: string, shift_s: 
   return intent;
 }
 
-describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
+describe('with payouts', () => {
   test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {
     const { inbox, mail } = await openInbox();
-    const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
+    const shop = await openShop({ settings: { ...with_payouts, ...mail } });
     const { ledger, webhooks } = shop.stripe;
     const { first, second, seller, order, pay, buy, places, release, afterPayouts, balances } = await Parties.gather(shop);
     const [pair, disputed] = [await buy(first, places(2)), await buy(first)];
@@ -35,7 +35,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     for (const each of [adopted, paidTwice]) await pay(second, each);
     const lost = await buy(second);
     await expect.poll(() => webhooks.pending).toBe(0);
-    await expect.poll(afterPayouts).toEqual(mode === 'held' ? [-10000, -30000, 9500, 30500] : [-10000, -30000, 38000, 2000]);
+    await expect.poll(afterPayouts).toEqual([-10000, -30000, 9500, 30500]);
 
     await restore();
     await pay(second, paidTwice);
@@ -52,7 +52,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     const address = await addressOf(second);
     expect((await inbox.take(address, /Payment returned: Gala/)).text).toContain('100.00');
     await inbox.take(address, /^Refund/);
-    if (mode === 'held') expect(await afterPayouts()).toEqual([-10000, -20000, 9500, 20500]);
+    expect(await afterPayouts()).toEqual([-10000, -20000, 9500, 20500]);
     await release();
     await expect.poll(afterPayouts).toEqual([-10000, -20000, 28500, 1500]);
     await expectBooksAgree(shop);
@@ -61,15 +61,17 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
 });
 
 test('a restore does not end while a reversed transfer could not be recorded', async () => {
-  const shop = await openShop({ settings: payoutSettings('direct') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger, faults } = shop.stripe;
-  const { first, buy } = await Parties.gather(shop);
+  const { first, buy, release, runPayouts } = await Parties.gather(shop);
   await buy(first);
+  await release();
+  await runPayouts();
   const restore = await shop.backUp();
-  ledger.reverse([...ledger.transfers.values()][0] as Transfer, { amount: 2000, refund_application_fee: true });
+  ledger.reverse([...ledger.transfers.values()][0] as Transfer, { amount: 2000 });
   await restore();
 
-  faults.set('GET /v1/refunds', (execute, { params }) => ('created' in params ? execute() : errorReply(500, 'api_error')));
+  faults.set('GET /v1/transfers', (execute, { params }) => ('transfer_group' in params ? errorReply(500, 'api_error') : execute()));
   expect((await recover(shop)).output).toContain('transfer_mismatch');
   expect(await isWaiting(shop)).toBe(true);
   faults.clear();
@@ -79,7 +81,7 @@ test('a restore does not end while a reversed transfer could not be recorded', a
 });
 
 test('a chargeback that was won after the backup does not add up with a later refund', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger, webhooks } = shop.stripe;
   const { first, seller, buy } = await Parties.gather(shop);
   const sale = await buy(first);

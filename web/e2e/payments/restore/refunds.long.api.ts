@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Intent } from '../../stripe/objects';
 import { addressOf, openInbox } from '../inbox';
-import { booksOf, expectBooksAgree, Parties, payoutSettings } from '../parties';
+import { booksOf, expectBooksAgree, Parties, with_payouts } from '../parties';
 import { openShop, Purchase } from '../scene';
 import type { Shop } from '../shop';
 import { recover, settleReturned } from './recovery';
@@ -34,7 +34,7 @@ test.each(['before', 'after'])('the buyer of a lost order who is paid in another
 
 test('a show that is cancelled again after a restore does not pay a buyer who was paid in another way', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { first, seller, buy, showId } = await Parties.gather(shop, 20);
   const address = await addressOf(first);
   const bought = await buy(first);
@@ -57,7 +57,7 @@ test('a show that is cancelled again after a restore does not pay a buyer who wa
 
 test('people are told of a returned refund and a lost resale, and get no void ticket', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger } = shop.stripe;
   const { first, second, seller, order, pay, buy } = await Parties.gather(shop);
   const [resold, returned] = [await buy(first), await order(second)];
@@ -87,7 +87,7 @@ describe('a refund that the shop made by itself after the backup takes its ticke
   };
 
   test('from the buyer of a resale who lost an appeal', async () => {
-    const shop = await openShop({ settings: payoutSettings('held') });
+    const shop = await openShop({ settings: with_payouts });
     const { first, buy, resell, balances } = await Parties.gather(shop);
     const bought = await buy(first);
     const resale = await resell(bought);
@@ -103,7 +103,7 @@ describe('a refund that the shop made by itself after the backup takes its ticke
   });
 
   test('from a first buyer, who keeps the other ticket of the order', async () => {
-    const shop = await openShop({ settings: payoutSettings('held') });
+    const shop = await openShop({ settings: with_payouts });
     const { first, buy, places, resell, balances } = await Parties.gather(shop);
     const bought = await buy(first, places(2));
     const resale = await resell(bought);
@@ -124,7 +124,7 @@ describe('a refund that the shop made by itself after the backup takes its ticke
   });
 
   test('from a buyer whose payment an earlier restore has returned', async () => {
-    const shop = await openShop({ settings: payoutSettings('held') });
+    const shop = await openShop({ settings: with_payouts });
     const { first, order, pay } = await Parties.gather(shop);
     const placed = await order(first);
     const restore = await shop.backUp();
@@ -142,7 +142,7 @@ describe('a refund that the shop made by itself after the backup takes its ticke
 
 test('mail about a failed dashboard refund says what was repaid, or what is still owed', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger, webhooks } = shop.stripe;
   const { first, second, buy, places, resell } = await Parties.gather(shop);
   const [pair, repaid] = [await buy(first, places(2)), await buy(second)];
@@ -160,7 +160,7 @@ test('mail about a failed dashboard refund says what was repaid, or what is stil
 });
 
 test('a dashboard refund of half the price that failed does not add up with its repeat', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger } = shop.stripe;
   const { first, buy } = await Parties.gather(shop);
   const { intent, sale } = await buy(first);
@@ -178,7 +178,7 @@ test('a dashboard refund of half the price that failed does not add up with its 
 
 test('if the first of two dashboard refunds has failed, the buyer hears that the ticket is void and the debt names the cause', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger } = shop.stripe;
   const { first, buy } = await Parties.gather(shop);
   const { intent, debt } = await buy(first);

@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../stripe/standIn';
 import { freePort } from '../../support/node';
 import { addressOf, openInbox } from '../inbox';
-import { expectBooksAgree, Parties, payoutSettings } from '../parties';
+import { expectBooksAgree, Parties, with_payouts } from '../parties';
 import { openShop, Purchase } from '../scene';
 import { isWaiting, recover } from './recovery';
 
 test('a resale’s chargeback is recorded only after the earlier sale’s late win, whatever arrives first', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const shop = await openShop({ settings: with_payouts });
   const { ledger, webhooks, faults } = shop.stripe;
   const { first, buy, resell } = await Parties.gather(shop);
   const sale = await buy(first);
@@ -105,7 +105,7 @@ describe('without payouts, a restored offer is not sold', () => {
 
 test('everybody hears of an appeal that was won, also through the reconciliation after a restore', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger } = shop.stripe;
   const { first, seller, buy, resell } = await Parties.gather(shop);
   const sale = await buy(first);
@@ -134,7 +134,7 @@ const outcomes = ['won', 'won, with a backup during the dispute', 'under appeal'
 
 test.each(outcomes)('after a restore, the last mail about a resale whose money went back is true: %s', async (outcome) => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger, webhooks } = shop.stripe;
   const { first, second, buy, resell } = await Parties.gather(shop);
   const { intent, ticketId, sale, debt } = await resell(await buy(first));
@@ -182,7 +182,7 @@ test.each(outcomes)('after a restore, the last mail about a resale whose money w
 test('a delayed mail that a resale stands is still sent, with what is withheld by then', async () => {
   const { inbox, mail } = await openInbox();
   const outage = { ...mail, 'mail.smtp_url': `smtp://127.0.0.1:${await freePort()}` };
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...outage } });
+  const shop = await openShop({ settings: { ...with_payouts, ...outage } });
   const { ledger } = shop.stripe;
   const { first, buy, resell } = await Parties.gather(shop);
   const [reseller, bought] = [await addressOf(first), await buy(first)];
@@ -198,7 +198,7 @@ test('a delayed mail that a resale stands is still sent, with what is withheld b
 
 test('a lost gift that was resold returns to its giver, and a payout that has reached the bank is collected later', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { first, second, buy, resell, release, afterPayouts } = await Parties.gather(shop);
   const giver = { ...first, caller: await shop.person(), orders: [] };
   const bought = await buy(giver);
