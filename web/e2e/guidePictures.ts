@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Pass, Sale } from '../src/lib/schema';
-import { payoutSettings } from './payments/parties';
+import { with_payouts } from './payments/parties';
 import { approve, openShop } from './payments/scene';
 import { Caller, type Shop } from './payments/shop';
 import { openBrowser, Visitor } from './support/browser';
@@ -34,7 +34,7 @@ async function keep(name: string, first: Locator, last = first): Promise<void> {
 
 /** An approved theatre with payouts and invoice details, whose owner is signed in. */
 async function openTheatre(): Promise<{ shop: Shop; owner: Visitor; api: Client }> {
-  const [shop, browser] = await Promise.all([openShop({ withPage: true, production: true, settings: { ...payoutSettings('held'), 'payments.currency': 'eur' } }), openBrowser()]);
+  const [shop, browser] = await Promise.all([openShop({ withPage: true, production: true, settings: { ...with_payouts, 'payments.currency': 'eur' } }), openBrowser()]);
   onTestFinished(() => browser.close());
   const { url } = shop.node();
   const owner = await Visitor.arrive(browser, url, 'office@example.com', { viewport: desk, timezoneId: 'Europe/Berlin', locale: 'en-GB' });

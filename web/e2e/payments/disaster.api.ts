@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Order } from '../../src/lib/schema';
 import { repository, shopBinary } from '../support/node';
-import { expectBooksAgree, payoutSettings } from './parties';
+import { expectBooksAgree, with_payouts } from './parties';
 import { onboardedSeller, openShop } from './scene';
 import type { Caller } from './shop';
 
@@ -35,7 +35,7 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
   const { url, keys } = await openBucket();
   const secrets = { ...keys, USHER_DATA_KEY: 'the data key of the disaster drill' };
   const usher = async (...args: string[]) => (await promisify(execFile)(shopBinary(), args, { env: secrets })).stdout;
-  const shop = await openShop({ nodes: 3, secrets, settings: { ...payoutSettings('held'), 'archive.url': url, 'cluster.election': '1s', 'cluster.leader_wait': '10s' } });
+  const shop = await openShop({ nodes: 3, secrets, settings: { ...with_payouts, 'archive.url': url, 'cluster.election': '1s', 'cluster.leader_wait': '10s' } });
   const { ledger } = shop.stripe;
   const { seller } = await onboardedSeller(shop);
   // A restore writes a record only in a shop that has reconciled, and each node must get the same one.
