@@ -654,7 +654,8 @@ TEST_CASE("a list that is asked for with what it does not know says so") {
     return answer.errors();
   };
   CHECK(errors("/api/tickets?limt=5&page=2") ==
-        Errors{"There is no parameter limt (limt)", "There is no parameter page (page)"});
+        Errors{"There is no parameter limt. Did you mean limit? (limt)",
+               "There is no parameter page (page)"});
   CHECK(errors("/api/tickets?sort=price&sort=-price") ==
         Errors{"There is more than one sort (sort)"});
   CHECK(errors("/api/tickets/mine?q=x") == Errors{"There is no parameter q (q)"});

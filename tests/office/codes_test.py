@@ -49,7 +49,7 @@ class Codes(CodeShop):
         self.assertEqual([self.order(self.ben, show, code="EARLY").json["discount"]
                           for show in shows], [1, 2, 5])
 
-    def test_the_link_preview_of_a_free_seat_has_no_discounted_price(self):
+    def test_the_link_preview_of_a_seat_has_no_discounted_price(self):
         page = self.program.folder / "page"
         page.mkdir()
         (page / "index.html").write_text("<html><head><!--head--><!--/head--></head></html>")
@@ -61,9 +61,10 @@ class Codes(CodeShop):
         def preview():
             return node.get(f"/tickets/{order['ticket']['id']}", {"Accept": "text/html"}).text
 
-        self.assertIn("10 USD", preview())
+        self.assertIn("Gala", preview())
+        self.assertNotIn("10 USD", preview())
         buyer.cancel(order)
-        eventually("the release", lambda: "10 USD" not in preview())
+        self.assertNotIn("10 USD", preview())
 
     def test_a_hidden_category_needs_its_code(self):
         show = self.seller.publish(categories=[HIDDEN, *floor()])

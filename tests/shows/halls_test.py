@@ -134,7 +134,7 @@ class ChangedPlans(Drawn):
         eventually("the new name", lambda: self.draw(hall(renamed)).status == 200)
         [ticket] = self.ben.book(self.show)
         self.assertEqual([ticket["row"], ticket["seat"]], ["Z", "9"])
-        self.assertNotIn("A", self.visitor.does("GET", f"tickets/{ticket['id']}")["title"])
+        self.assertNotIn("A", self.ben.does("GET", f"tickets/{ticket['id']}")["title"])
 
     def test_a_seat_is_either_sold_or_removed(self):
         for _ in range(8):

@@ -34,9 +34,7 @@ constexpr std::array<std::string_view, 7> filter_names{
 // The operator's `seller` is empty, unless ?organisationId names one.
 Validated<OrderFilter> read_filter(const Request& request, const UserId& seller,
                                    const std::string& zone) {
-  Complaints complaints =
-      unknown_parameters(request, {"limit", "after", "organisationId", "showId", "standing",
-                                   "channel", "from", "to", "timeZone"});
+  Complaints complaints;
   const auto given = [&](std::string_view name) { return request.query_param(name).value_or(""); };
   const auto require = [&](bool is_valid, const char* name, const Phrase& message) {
     if (!is_valid && !given(name).empty())

@@ -180,10 +180,7 @@ std::optional<std::vector<std::string>> names_in(std::string_view list) {
 }
 
 Validated<SeatQuery> read_seat_query(const Request& request) {
-  Complaints complaints =
-      unknown_parameters(request, {"preview", "columnsOnly", "aisles", "sectionColumn", "rowColumn",
-                                   "seatColumn", "categoryColumn", "priceColumn", "xColumn",
-                                   "yColumn", "kindColumn", "unsold", "drawn", "replaces"});
+  Complaints complaints;
   const auto flag = [&](const std::string& name, const std::string& subject) {
     const auto value = request.query_param(name).value_or("false");
     if (value != "true" && value != "false")

@@ -129,8 +129,6 @@ struct SeatRange {
 
 Validated<SeatRange> read_range(const Context& context, const Request& request) {
   const std::size_t rows_max = context.options.pages.unpaged_rows_max;
-  if (auto unknown = unknown_parameters(request, {"limit", "after"}); !unknown.empty())
-    return tl::unexpected{std::move(unknown)};
   const auto first = read_number(request, "after", 0, Show::places_max, 0);
   if (!first) return tl::unexpected{first.error()};
   const auto limit = read_number(request, "limit", 1, rows_max, rows_max);

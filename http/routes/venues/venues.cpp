@@ -56,7 +56,7 @@ Reply get_hall(Context& context, const Request&, const UserId& seller, const Hal
 }
 
 Validated<Venue::SaveHall> read_hall_query(const Request& request, const HallId& id) {
-  Complaints complaints = unknown_parameters(request, {"name", "replaces"});
+  Complaints complaints;
   const auto name = read_label(request.query_param("name").value_or(""));
   if (!name || name->empty())
     complaints.push_back(complaint_of(
