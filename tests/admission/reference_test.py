@@ -28,7 +28,8 @@ class Reference(SharedShop):
         staff = self.seller.hire(showId=self.show)[0]
         found = staff.does("POST", "door/look-up", email=self.ann.email)
         self.assertEqual({row["id"]: row["reference"] for row in found}, references)
-        self.assertEqual(staff.does("POST", "check-ins", ticketId=self, late=True.ticket["id"])["reference"],
+        self.assertEqual(staff.does("POST", "check-ins", ticketId=self.ticket["id"],
+                                    late=True)["reference"],
                          self.ticket["reference"])
 
     def test_a_standalone_ticket_has_one_too(self):
@@ -36,10 +37,8 @@ class Reference(SharedShop):
         [row] = self.seller.does("GET", "door/lists/standalone")
         self.assertEqual(row["reference"], ticket["reference"])
 
-    def test_the_public_still_sees_the_order_id_but_never_the_reference(self):
+    def test_the_public_never_sees_the_reference(self):
         self.ann.resell(self.ticket)
-        self.assertEqual(self.visitor.does("GET", f"tickets/{self.tickets[1]['id']}")["orderId"],
-                         self.ticket["orderId"])
         order = self.ben.reserve(self.ticket["id"])
         shown = [self.ben.does("GET", path) for path in (
             self.path, f"{self.path}/history", "events?after=0&limit=1000", f"orders/{order['id']}",

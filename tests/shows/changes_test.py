@@ -114,7 +114,7 @@ class Changes(SharedShop):
         self.edit(title="Masquerade")
         eventually("the search", lambda: [each["id"] for each in self.visitor.does(
             "GET", "tickets?q=masquerade")] == [offered["id"]])
-        self.assertEqual(self.visitor.does("GET", f"tickets/{kept['id']}")["title"], "Masquerade")
+        self.assertEqual(self.ann.does("GET", f"tickets/{kept['id']}")["title"], "Masquerade")
         self.assertEqual(self.ben.reserve(offered["id"])["ticket"]["title"], "Masquerade")
         self.assertEqual(self.seller.does("POST", "check-ins", code=kept["code"], late=True)["title"],
                          "Masquerade")

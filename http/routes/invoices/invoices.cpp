@@ -74,8 +74,7 @@ Reply change_bank(Context& context, const Request& request, const JsonValue& bod
 
 // GET /api/seller/invoices?from&to&timeZone&limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_documents(Context& context, const Request& request, const ReportPeriod& period) {
-  PageLimits limits = context.options.pages;
-  limits.any_parameters = true;  // period_for() has checked them
+  const PageLimits& limits = context.options.pages;
   const auto scope = scope_of(context.history(), request, list_path, period.times.seller.text);
   const auto wanted = co_await read_page(request, limits, scope);
   const auto page = co_await page_from(context.market.invoices.documents_in(period.times, wanted));

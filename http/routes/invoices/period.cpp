@@ -14,8 +14,7 @@ namespace report_period {
 namespace {
 
 Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::string zone) {
-  Complaints complaints =
-      unknown_parameters(request, {"from", "to", "timeZone", "separator", "limit", "after"});
+  Complaints complaints;
   const auto complain = [&](const Phrase& message, const char* field) {
     complaints.push_back(complaint_of(code::invalid_parameter, message, field));
   };

@@ -63,15 +63,12 @@ std::optional<EntryPlace> parse_entry_place(const std::string& text) {
 
 // GET /api/admin/ledger/entries?after&venue  ->  200 | 400 | 401 | 410 | 503
 Reply list_entries(Context& context, const Request& request) {
-  if (auto unknown = unknown_parameters(request, {"after", "venue"}); !unknown.empty())
-    co_return problem(std::move(unknown));
   const ListScope scope{std::string{entries_path}, context.history()};
   const std::string venue{request.query_param("venue").value_or("")};
   if (!venue.empty() && venue != "true" && venue != "false")
     co_return field_error(code::invalid_parameter,
                           phrase("{0} {1}", "venue", phrase("must be true or false")), "venue");
-  PageLimits limits = context.options.pages;
-  limits.any_parameters = true;
+  const PageLimits& limits = context.options.pages;
   const auto wanted = co_await read_page(request, limits, scope);
   const LedgerService& ledger = context.market.ledger;
   const auto first = parse_entry_place(wanted.after.value_or(EntryPlace{}.text()));

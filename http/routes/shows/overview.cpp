@@ -30,8 +30,7 @@ constexpr std::array<std::string_view, 4> date_filter_names{"productionId", "fro
 
 Validated<DateFilter> read_date_filter(const Request& request, const UserId& seller,
                                        const std::string& zone, TimeMs now) {
-  Complaints complaints = unknown_parameters(
-      request, {"limit", "after", "productionId", "from", "waitingRoom", "timeZone"});
+  Complaints complaints;
   const auto production = request.query_param("productionId").value_or("");
   const auto day = request.query_param("from").value_or("");
   const auto from = start_of_day(day, zone);
@@ -99,8 +98,6 @@ Reply list_dates(Context& context, const Request& request, const UserId& seller)
 
 // GET /api/seller/daily-sales?timeZone  ->  200 | 400 | 401 | 403 | 503
 Reply get_daily_sales(Context& context, const Request& request, const UserId& seller) {
-  if (auto unknown = unknown_parameters(request, {"timeZone"}); !unknown.empty())
-    co_return problem(std::move(unknown));
   const std::string zone = co_await time_zone_for(context, request, seller);
   const std::string today = local_date_text(context.market.now(), zone);
   std::vector<TimeMs> starts;

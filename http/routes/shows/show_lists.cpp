@@ -41,11 +41,9 @@ TimeMs earliest_listed_start(const Context& context) {
 
 tl::expected<ShowSearch, Response> read_show_search(const Context& context, const Request& request,
                                                     const ListScope& scope) {
-  Complaints complaints =
-      unknown_parameters(request, {"limit", "after", "q", "from", "to", "group", "seller"});
+  Complaints complaints;
   PageLimits limits = context.options.pages;
   limits.unpaged_rows_max = limits.rows_max;  // shows are large
-  limits.any_parameters = true;
   auto common = read_search(request, limits, scope);
   if (!common) return tl::unexpected{common.error()};
   ShowSearch search;
