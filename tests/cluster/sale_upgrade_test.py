@@ -1,22 +1,35 @@
 """Four nodes are upgraded one by one during a sale, and lose no order and no mail.
 
-Without USHER_FORMER, this program at cluster version 13 stands in for release 0.4.0.
+Each node has a settings file of release 0.5.0, and its upgrade follows only the changelog's steps.
+Without USHER_FORMER, this program at cluster version 14 stands in for that release.
 """
 import email
 import http.client
 import itertools
 import os
+import shutil
+import sys
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from pathlib import Path
 
 from grown_test import start
-from loopback import BINARY, ROOT, eventually
+from loopback import BINARY, ROOT, TOKEN, eventually
+from node_process import ROOMY
 from outage_test import Client, shard_of
 from placement_test import SHARDS, PlacementCase, settle
 from recovery_test import metric
 
+sys.path.append(str(ROOT / "tests/compat"))
+
+from settings_files import upgrade_file  # noqa: E402
+from stripe_stub import serve_stripe  # noqa: E402
+
+FORMER = os.environ.get("USHER_FORMER")
+FORMER_FILES, FORMER_VERSION = ROOT / "tests/compat/releases/0.5.0", 14
+needs_former = unittest.skipUnless(FORMER, "USHER_FORMER is not set")
 BUYERS = 2
 PARTY = 2
 
@@ -45,7 +58,7 @@ class Sale(PlacementCase):
             "items": [{"category": "Floor", "quantity": PARTY}]})
         self.ask("POST", "/payments", placed["token"],
                  {"orderId": placed["orderId"], "token": "tok_visa"})
-        return placed | {"address": address, "codes": self.codes(placed)}
+        return placed | {"address": address, "show": show, "codes": self.codes(placed)}
 
     def codes(self, placed):
         tickets = self.ask("GET", f"/orders/{placed['orderId']}/tickets", placed["token"])
@@ -57,24 +70,40 @@ class Sale(PlacementCase):
         return sorted(mail["To"] for mail in mails if any(
             part.get_content_type() == "application/pdf" for part in mail.walk()))
 
-    def former_cluster(self):
+    def former_cluster(self, file, gateway):
+        """`gateway` goes into the file. All buyers have one address, so their numbers are larger."""
         nodes = self.prepared(4, replicas=3)
+        self.stripe = self.enterContext(serve_stripe())
+        self.stripe.is_decisive = True
         for node in nodes:
-            node.config = ROOT / "tests/compat/releases/0.4.0/course.toml"
-            node.settings |= {"mail.enabled": "true", "mail.folder": self.folder / "mail"}
-            if former := os.environ.get("USHER_FORMER"):
-                node.program = former
+            node.config = Path(shutil.copy(FORMER_FILES / file, self.folder / f"{node.number}.toml"))
+            node.config.write_text(node.config.read_text().replace(
+                '\ngateway = "sandbox"', f'\ngateway = "{gateway}"'))
+            node.settings |= ROOMY | {"mail.folder": self.folder / "mail"}
+            node.env["USHER_DATA_KEY"] = "the data key of the upgrade during a sale"
+            if gateway != "sandbox":
+                node.env["STRIPE_KEY"] = "sk_test_of_the_upgrade"
+                node.settings |= self.stripe.settings
+            if FORMER:
+                node.program = FORMER
             else:
-                node.settings["cluster.version_max"] = 13
+                upgrade_file(BINARY, node.config)
+                node.settings["cluster.version_max"] = FORMER_VERSION
         start(*nodes)
         settle(*nodes)
-        self.assertEqual(nodes[0].status()["version"], 13)
+        self.assertEqual(nodes[0].status()["version"], FORMER_VERSION)
         return nodes
 
-    def test_every_buyer_keeps_the_tickets_and_gets_the_mail(self):
-        nodes = self.former_cluster()
+    def approved_seller(self, node):
+        seller = Client(node.http).sign_up()
+        seller.does("PUT", f"/organisations/{seller.id}", {"name": "Town Theatre"})
+        self.ask("POST", f"/admin/organisations/{seller.id}/approve", TOKEN, {"reason": "known"})
+        return seller
+
+    def sell_through_an_upgrade(self, file, gateway):
+        nodes = self.former_cluster(file, gateway)
         self.turns = itertools.cycle(nodes)
-        seller, shows = Client(nodes[0].http).sign_up(), {}
+        seller, shows = self.approved_seller(nodes[0]), {}
         while len(shows) < SHARDS:
             show = seller.publish()
             shows[shard_of(show)] = show
@@ -95,12 +124,14 @@ class Sale(PlacementCase):
             try:
                 for node in nodes:
                     await_orders(SHARDS)
+                    upgrade_file(BINARY, node.config)
                     self.assertEqual(node.process.stop(), 0)
                     node.program = BINARY
                     node.settings.pop("cluster.version_max", None)
                     node.start()
                     settle(*nodes)
-                eventually(lambda: all(node.status()["version"] > 13 for node in nodes))
+                eventually(lambda: all(node.status()["version"] > FORMER_VERSION
+                                       for node in nodes))
                 eventually(lambda: all(metric(node, "usher_mail_sent_total") for node in nodes))
                 await_orders(SHARDS)
             finally:
@@ -116,6 +147,27 @@ class Sale(PlacementCase):
         self.assertEqual(sum(each["held"] for each in sales), 0)
         eventually(lambda: len(self.mailed_addresses()) >= len(bought))
         self.assertEqual(self.mailed_addresses(), sorted(each["address"] for each in bought))
+        if gateway != "sandbox":
+            self.assertEqual([each["amount"] for each in self.stripe.all("charge")],
+                             [PARTY * 2000] * len(bought))
+
+        admitted, refunded = bought[:2]  # of the former release
+        seller.does("POST", "/check-ins",
+                    {"code": min(admitted["codes"]), "showId": admitted["show"]})
+        order = f"/orders/{refunded['orderId']}"
+        seller.does("POST", f"{order}/refunds", {"relist": False})
+        eventually(lambda: seller.does("GET", f"{order}/payment")["refunded"] == PARTY * 20)
+
+    def test_a_shop_with_the_production_settings_and_stripe(self):
+        self.sell_through_an_upgrade("production.toml", "stripe_intents")
+
+    @needs_former
+    def test_a_shop_with_the_former_defaults_and_the_charges_api(self):
+        self.sell_through_an_upgrade("usher.toml", "stripe")
+
+    @needs_former
+    def test_a_shop_with_the_former_defaults_and_the_sandbox(self):
+        self.sell_through_an_upgrade("usher.toml", "sandbox")
 
 
 if __name__ == "__main__":

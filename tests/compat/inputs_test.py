@@ -10,7 +10,7 @@ from pathlib import Path
 from program import JWT_KEY, OPERATOR, SECRETS, SMALL, Program, serve_cluster
 
 BINARY = Path(os.environ["USHER_BIN"])
-ADA = {"email": "ada@example.com", "password": "secret"}
+ADA = {"email": "ada@example.com", "password": "blue tram river"}
 MARKS = "a" + "\u0301" * 60_000 + "\u0316" * 60_000
 
 
@@ -30,7 +30,7 @@ class Requests(unittest.TestCase):
 
     def test_oversized_fields_are_refused(self):
         for path, body, message in [
-                ("users/signup", ADA | {"password": MARKS}, "between 4 and 20 characters"),
+                ("users/signup", ADA | {"password": MARKS}, "between 10 and 128 characters"),
                 ("users/signup", ADA | {"email": MARKS + "@example.com"}, "Email must be valid"),
                 ("users/signin", ADA | {"password": MARKS}, "Invalid credentials"),
                 ("tickets", {"title": MARKS, "price": 5}, "at most 200 characters")]:
@@ -63,7 +63,7 @@ class Requests(unittest.TestCase):
         self.node.post("/api/tickets", body.encode("utf-8-sig"), self.user)
 
     def test_the_course_profile_keeps_its_messages(self):
-        with self.program.serve("course", SMALL | {"api.strict": "false"}) as self.node:
+        with self.program.serve("course", SMALL | {"server.profile": "course"}) as self.node:
             self.assertEqual(self.price_error("19,99"), "Price must be greater than 0")
             self.assertEqual(self.error("/api/tickets", b'{"title":"\xe9"}'), "Malformed JSON")
 

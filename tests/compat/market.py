@@ -16,9 +16,8 @@ COMMON = SMALL | {"mail.per_address_max": "1000", "mail.folder": "mail",
                   "payments.declines_per_buyer_max": "2", "payments.declines_per_address_max": "3"}
 PAYOUTS = COMMON | {"payments.connect": "true", "payments.platform_fee_basis_points": "500"}
 SETTINGS = {"market": COMMON, "payouts": PAYOUTS, "partial": PAYOUTS | {"cluster.replicas": "3"},
-            "theatre": PAYOUTS | {"payments.hold_payouts": "true", "archive.every": "500ms",
-                                  "payments.invoice_every": "100ms",
-                                  "accounts.sellers_need_approval": "true"},
+            "theatre": PAYOUTS | {"server.profile": "rehearsal", "archive.every": "500ms",
+                                  "payments.invoice_every": "100ms"},
             "venue": COMMON | {"payments.invoice_every": "100ms",
                                "payments.declines_per_buyer_max": "10",
                                "payments.declines_per_address_max": "30"}}

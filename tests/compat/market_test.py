@@ -1,5 +1,4 @@
 """Replays the fixtures of record_market.py: the same mail, responses and refusals."""
-import dataclasses
 import gzip
 import json
 import os
@@ -10,6 +9,7 @@ import time
 import unittest
 from pathlib import Path
 
+from former import FormerProgram
 from market import SETTINGS, Client, differences, response_of, serve_fixture
 from opening import Opening, wait_until_opened
 from program import TIMEOUT_S, Program, eventually
@@ -288,7 +288,7 @@ class Mixed(Replaying):
         for former_first in (True, False):
             for program in self.releases("partial", known):
                 self.has_former_nodes = self.is_0_3
-                former = dataclasses.replace(program, binary=binary)
+                former = FormerProgram(binary, program.folder, program.environment)
                 first, others = (former, program) if former_first else (program, former)
                 self.replay("partial", [first, others, others, others])
 

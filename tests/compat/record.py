@@ -11,10 +11,12 @@ import json
 import shutil
 import tempfile
 import time
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import surface
+from former import program_of
 from market import SETTINGS
 from program import JWT_KEY, OPERATOR, SMALL, Answer, Node, Program, eventually, pack, serve_cluster
 from record_market import record_market
@@ -167,7 +169,7 @@ def record_currency(program: Program, out: Path, currency: str) -> None:
 
 def record_cluster(program: Program, out: Path) -> None:
     """The key has a byte order mark, which 0.2.0 took for part of it."""
-    marked = Program(program.binary, program.folder, {"JWT_KEY": "\ufeff" + JWT_KEY})
+    marked = replace(program, environment={"JWT_KEY": "\ufeff" + JWT_KEY})
     with serve_cluster([marked] * 3, SMALL) as nodes:
         recording = Recording(nodes[1])
         recording.sales()
@@ -192,7 +194,7 @@ def main() -> None:
     write_list(out / "headers.txt", surface.headers(arguments.checkout))
     pack(out / "blog.tar.xz", arguments.checkout, ["examples/blog"])
     with tempfile.TemporaryDirectory() as folder:
-        program = Program(arguments.checkout.resolve() / "build/release/usher", Path(folder))
+        program = program_of(arguments.checkout.resolve() / "build/release/usher", Path(folder))
         write_list(out / "flags.txt", surface.commands_and_flags(program))
         record_shop(program, out, routes)
         for currency in ("jpy", "kwd", "isk"):

@@ -17,6 +17,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from former import program_of
 from market import Client, differences, serve_fixture
 from market_data import MarketData
 from market_requests import MarketRequests
@@ -57,7 +58,7 @@ def write_data(program: Program, name: str, archive: Path) -> Client:
 def run_requests(binary: Path, name: str, archive: Path, client: Client) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder, tarfile.open(archive) as files:
         files.extractall(folder)
-        with serve_fixture(Program(binary, Path(folder)), name) as nodes:
+        with serve_fixture(program_of(binary, Path(folder)), name) as nodes:
             client.node = nodes[0]
             mails = client.sent_mail(Path(folder))
             for mail in mails:
@@ -70,7 +71,7 @@ def run_requests(binary: Path, name: str, archive: Path, client: Client) -> dict
 def record_market(binary: Path, out: Path, name: str) -> None:
     archive = out / f"{name}.tar.xz"
     with tempfile.TemporaryDirectory() as folder:
-        client = write_data(Program(binary, Path(folder)), name, archive)
+        client = write_data(program_of(binary, Path(folder)), name, archive)
     facts = {"time": int(time.time()), "names": client.names, "callers": client.callers}
     first, second = (run_requests(binary, name, archive, client) for _ in range(2))
     for one, other in zip(first["reads"] + first["changes"], second["reads"] + second["changes"]):

@@ -10,9 +10,10 @@ import tempfile
 import time
 from pathlib import Path
 
+from former import program_of
 from market import serve_fixture
 from market_data import FLOOR, MarketData, places
-from program import Program, pack
+from program import pack
 
 
 def fill(data: MarketData) -> None:
@@ -31,7 +32,7 @@ def fill(data: MarketData) -> None:
 
 def record_resales(binary: Path, out: Path) -> None:
     with tempfile.TemporaryDirectory() as folder:
-        with serve_fixture(Program(binary, Path(folder)), "payouts") as nodes:
+        with serve_fixture(program_of(binary, Path(folder)), "payouts") as nodes:
             data = MarketData(nodes[0])
             fill(data)
             data.sent_mail(Path(folder))

@@ -10,9 +10,10 @@ import time
 from pathlib import Path
 from typing import Any
 
+from former import program_of
 from market import COMMON, PAYOUTS, response_of
 from market_data import FLOOR, MarketData, payment, places
-from program import Node, Program, eventually, pack
+from program import Node, eventually, pack
 from stripe_stub import Stripe, serve_stripe
 
 SETTINGS = {"charges": COMMON, "direct": PAYOUTS}
@@ -97,7 +98,7 @@ class StripeData(MarketData):
 
 def record_stripe(binary: Path, out: Path, name: str) -> None:
     with tempfile.TemporaryDirectory() as folder, serve_stripe() as stripe:
-        program = Program(binary, Path(folder))
+        program = program_of(binary, Path(folder))
         settings = SETTINGS[name] | stripe.settings | {
             "payments.gateway": GATEWAYS[name], "payments.wait": "2s"}
         with program.serve("data", settings) as node:

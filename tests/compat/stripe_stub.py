@@ -198,7 +198,6 @@ def serve_stripe(live_tls: ssl.SSLContext | None = None) -> Iterator[Stripe]:
         scheme = "https" if live_tls else "http"
         threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()
         stripe.settings = {
-            "payments.gateway": "stripe_intents",
             "payments.stripe_base_url": f"{scheme}://127.0.0.1:{server.server_port}",
             "payments.settle_retry_min": "200ms", "payments.settle_retry_max": "200ms"}
         try:

@@ -1,7 +1,9 @@
 """What a release stored opens whole, and programs written against it keep working."""
 import json
 import os
+import shutil
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 
@@ -9,11 +11,37 @@ import surface
 from opening import WITHOUT_LEDGER, Opening, wait_until_opened
 from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
 from record import PASSWORD
+from settings_files import upgrade_file
 from stripe_stub import serve_stripe
 
 BINARY = Path(os.environ["USHER_BIN"])
 RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
 needs_raft = unittest.skipUnless((BINARY.parent / "libusher_raft.so").exists(), "no Raft core")
+SOURCE = Path(__file__).resolve().parents[2]
+
+# The settings that 0.6.0 removed, and those whose value in a shipped file it refuses.
+REMOVED = {"accounts.invitation_needs_address", "accounts.refuse_common_passwords",
+           "accounts.sellers_need_approval", "api.metrics_public", "api.strict",
+           "auth.check_origin", "auth.cookie_secure", "journal.append_queue_max",
+           "payments.amounts", "payments.hold_payouts", "rate.count_by_proof", "tickets.titles",
+           "tickets.transfer_needs_confirmation"}
+RATES = {"rate.signins_per_minute_per_client", "rate.signups_per_minute_per_client"}
+WEAKER = {
+    "production": set(),
+    "usher": RATES | {
+        "accounts.password_length_max", "accounts.password_length_min", "accounts.recent_sign_in",
+        "accounts.scrypt_n", "accounts.unapproved_bytes_max", "accounts.unapproved_invitations_max",
+        "health.every", "orders.repeated_holds_max", "orders.unpaid_places_max", "payments.gateway",
+        "rate.requests_per_second_per_client", "shows.per_account_max"},
+    "course": RATES | {
+        "auth.cookie_samesite", "auth.sign_out_delay_max", "auth.token_ttl",
+        "orders.live_per_buyer_max", "payments.declines_per_address_max",
+        "payments.declines_per_buyer_max", "rate.signin_failures_free"}}
+
+
+def settings_in(file):
+    return {f"{section}.{name}" for section, values in tomllib.loads(file.read_text()).items()
+            for name in values}
 
 
 def known_fields(new, old):
@@ -33,8 +61,6 @@ class ReleaseCase(unittest.TestCase):
         self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
         self.stripe = self.enterContext(serve_stripe())
         self.settings = SMALL | self.stripe.settings
-        if self.release.name == "0.1.0":  # it did not check prices against the gateway's limits
-            self.settings["payments.amounts"] = "any"
 
     def unpack(self, name):
         self.recorded = json.loads((self.release / f"{name}.json").read_text())
@@ -84,11 +110,18 @@ class EveryRelease(ReleaseCase):
     def test_every_command_and_flag_exists(self):
         self.assertEqual(self.listed("flags.txt") - surface.commands_and_flags(self.program), set())
 
-    def test_every_shipped_settings_file_starts_a_node(self):
+    def test_a_shipped_settings_file_starts_a_node_without_the_lines_that_one_refusal_names(self):
         for name in ("usher", "course", "production"):  # usher.toml lists every setting
-            file = str(self.release / f"{name}.toml")
-            with self.program.serve(name, self.stripe.settings, "--config", file) as node:
+            file = Path(shutil.copy(self.release / f"{name}.toml", self.program.folder))
+            written, deleted = settings_in(file), upgrade_file(BINARY.resolve(), file)
+            self.assertEqual(deleted & REMOVED, written & REMOVED, name)
+            self.assertLessEqual(deleted - REMOVED, WEAKER[name], name)
+            with self.program.serve(name, self.stripe.settings, "--config", str(file)) as node:
                 node.wait_until_ready()
+
+    def test_every_setting_but_the_switches_is_still_documented(self):
+        lost = settings_in(self.release / "usher.toml") - settings_in(SOURCE / "config/usher.toml")
+        self.assertLessEqual(lost, REMOVED)
 
     def assert_routes(self, node, routes):
         for method, path in map(str.split, routes):
@@ -182,10 +215,10 @@ class EveryRelease(ReleaseCase):
 
 
 class FirstRelease(ReleaseCase):
-    def test_a_renamed_setting_warns_and_names_its_successor(self):
-        with self.program.serve("data", {}, "--config", str(self.release / "usher.toml")) as node:
-            warning = "journal.append_queue_max is deprecated; use actors.asks_in_flight_max"
-            node.wait_for_log(warning)
+    def test_the_refusal_of_a_renamed_setting_names_its_successor(self):
+        with self.assertRaisesRegex(AssertionError,
+                                    r"journal\.append_queue_max.*actors\.asks_in_flight_max"):
+            self.program.run("serve", "--check", "--config", str(self.release / "usher.toml"))
 
     def test_an_old_spelling_never_enters_a_newer_account(self):
         self.unpack("shop")

@@ -152,7 +152,7 @@ class Pictures(SharedShop):
     def test_it_survives_the_loss_of_the_node_that_took_it(self):
         with serve_cluster([self.program] * 3, SMALL) as nodes:
             seller, visitor = Person(nodes[0]), Person(nodes[1], {})
-            nodes[0].wait_for_log("protocol version 14")
+            nodes[0].wait_for_log("protocol version 15")
             show = f"shows/{seller.publish()}"
             eventually("the upload", lambda: upload(seller, show, png(9, 9)).status == 200)
             nodes[0].process.crash()
