@@ -153,7 +153,7 @@ class Sale(PlacementCase):
 
         admitted, refunded = bought[:2]  # of the former release
         seller.does("POST", "/check-ins",
-                    {"code": min(admitted["codes"]), "showId": admitted["show"]})
+                    {"code": min(admitted["codes"]), "showId": admitted["show"], "late": True})
         order = f"/orders/{refunded['orderId']}"
         seller.does("POST", f"{order}/refunds", {"relist": False})
         eventually(lambda: seller.does("GET", f"{order}/payment")["refunded"] == PARTY * 20)

@@ -23,6 +23,11 @@ def unpacked(release: Path, name: str, folder: str) -> tuple[Program, Any]:
     return program, recorded
 
 
+def at_door(show: str) -> dict[str, Any]:
+    """The shows of the fixtures are years away."""
+    return {"showId": f"$show_{show}", "late": True}
+
+
 def picked(fields: dict[str, Any], names: Iterable[str]) -> dict[str, Any]:
     return {name: fields[name] for name in names}
 
@@ -51,7 +56,7 @@ class RecordedCase(unittest.TestCase):
         self.assertEqual(answer.json["errors"][0]["code"], code, request)
 
     def assert_admits_once(self, name: str, show: str, who: str = "seller") -> None:
-        scan = (who, "POST /check-ins", {"code": f"$code_{name}", "showId": f"$show_{show}"})
+        scan = (who, "POST /check-ins", {"code": f"$code_{name}"} | at_door(show))
         answers = [self.shop.send(*scan) for _ in range(2)]
         self.assertEqual([each.status for each in answers], [201, 409], (name, answers[0].text))
 

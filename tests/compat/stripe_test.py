@@ -1,7 +1,9 @@
 """Charges and direct payouts that release 0.5.0 stored still open, finish and can be refunded."""
+import time
 import unittest
 
 from market_data import payment
+from program import clock_ahead
 from record_stripe import SETTINGS, StripeData
 from recorded_case import RELEASES, RecordedCase, picked
 from stripe_stub import serve_stripe
@@ -18,11 +20,10 @@ class StripeCase(RecordedCase):
         self.stripe.objects = self.recorded["stripe"]
         self.addCleanup(self.program.run, "verify", "data")
 
-    def start(self, is_decisive=True, **settings):
+    def start(self, is_decisive=True):
         self.stripe.is_decisive = is_decisive
-        settings = {f"payments.{name}": value for name, value in settings.items()}
         node = self.enterContext(
-            self.program.serve("data", SETTINGS[self.name] | self.stripe.settings | settings))
+            self.program.serve("data", SETTINGS[self.name] | self.stripe.settings))
         self.shop = StripeData(node, self.stripe)
         self.shop.names, self.shop.callers = self.recorded["names"], self.recorded["callers"]
 
@@ -83,9 +84,6 @@ class BothShops:
 class Charges(BothShops, StripeCase):
     name = "charges"
 
-    def start(self, is_decisive=True, **settings):
-        super().start(is_decisive, **{"look_up_after": "1s"} | settings)
-
     def test_a_due_refund_is_sent_and_a_wrongly_written_off_charge_is_refunded(self):
         self.start()
         for name in ("refund_due", "wrongly_written_off"):
@@ -101,7 +99,9 @@ class Charges(BothShops, StripeCase):
         self.assert_finishes("undecided")
 
     def test_an_order_whose_charge_was_never_made_is_paid_with_an_intent(self):
-        self.start(look_up_lag="1s")
+        self.program.environment |= clock_ahead(  # Stripe's search may lag by an hour
+            self.recorded["time"] + 3600 - int(time.time()))
+        self.start()
         self.assert_sale("never_charged", orderStatus="created")
         for name in ("never_charged", "written_off", "reserved"):
             if name != "reserved":

@@ -1,45 +1,27 @@
 """The `theatre` fixture of each release opens whole, and its links, keys and limits still work."""
-import gzip
-import json
-import os
 import re
 import subprocess
-import tempfile
 import unittest
-from pathlib import Path
 
-from market import DATA_KEY, archive_url, differences, response_of, serve_fixture
+from market import DATA_KEY, archive_url, serve_fixture
 from market_data import payment, places
-from program import Program, eventually
+from program import eventually
+from recorded_case import RecordedCase, at_door, for_releases
 from theatre_data import TheatreData
 
-BINARY = Path(os.environ["USHER_BIN"]).resolve()
-RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("releases/*/theatre.json.gz"))
 
-
-class TheatreCase(unittest.TestCase):
-    maxDiff = None
-    release = RELEASES[0]
-
+class TheatreCase(RecordedCase):
     @classmethod
-    def unpack(cls):
-        cls.recorded = json.loads(gzip.decompress((cls.release / "theatre.json.gz").read_bytes()))
-        cls.program = Program(BINARY, Path(cls.enterClassContext(tempfile.TemporaryDirectory())))
-        cls.program.unpack(cls.release / "theatre.tar.xz", cls.recorded["time"])
+    def unpack_theatre(cls):
+        cls.unpack("theatre")
         cls.program.environment |= DATA_KEY
 
     @classmethod
     def connect(cls, node):
         cls.shop = TheatreData(node, cls.recorded["names"], cls.recorded["callers"])
 
-    def assert_refused(self, code, *request):
-        answer = self.shop.send(*request)
-        self.assertGreaterEqual(answer.status, 400, request)
-        self.assertEqual(answer.json["errors"][0]["code"], code, request)
-
-    def assert_admits_once(self, name):
-        scan = ("door", "POST /check-ins", {"code": f"$code_{name}"})
-        self.assertEqual([self.shop.send(*scan).status for _ in range(2)], [201, 409], name)
+    def assert_admitted(self, name):
+        self.assert_admits_once(name, "general", "door")
 
     def document(self, order, index):
         def issued():
@@ -52,7 +34,7 @@ class Copies(TheatreCase):
     """Each test has its own copy of the data directory, the backup and the archive."""
 
     def setUp(self):
-        self.unpack()
+        self.unpack_theatre()
         self.archive = archive_url(self.program)
 
     def lose_data(self):
@@ -65,12 +47,8 @@ class Copies(TheatreCase):
         mails = [mail | {"text": zone.sub(r"\1", mail["text"])} for mail in self.recorded["mail"]]
         self.assertEqual(self.shop.sent_mail(self.program.folder), mails)
         self.assertEqual(self.shop.logo().hex(), self.shop.names["logo"])
-        for old in self.recorded["reads"]:
-            if restored and "/events" in old["request"][1]:  # a restore voids cursors
-                continue
-            with self.subTest(old["request"]):
-                new = response_of(self.shop.send(*old["request"]))
-                self.assertEqual(differences(old["response"], new, old["varies"]), {})
+        self.assert_reads([old for old in self.recorded["reads"]  # a restore voids cursors
+                           if not (restored and "/events" in old["request"][1])])
 
     def assert_archive_has_all_events(self):
         self.program.run("restore", "--from", self.archive, "copy")
@@ -107,7 +85,7 @@ class Copies(TheatreCase):
         self.program.run("restore", "--from", self.archive, "data")
         with serve_fixture(self.program, "theatre") as [node]:
             self.assert_as_recorded(node, restored=True)
-            self.assert_admits_once("guest")
+            self.assert_admitted("guest")
             self.shop.buy("new", places("taxed"))
             self.assertRegex(self.document("new", 0)["number"], r"^TEST-TT-\d+-000001$")
         self.assert_archive_has_all_events()
@@ -117,11 +95,14 @@ class Copies(TheatreCase):
         with self.assertRaisesRegex(AssertionError, "a key that USHER_DATA_KEY lacks"):
             self.program.run("restore", "--from", self.archive, "copy")
         self.assertFalse((self.program.folder / "copy").exists())
+        with self.assertRaisesRegex(AssertionError, "USHER_DATA_KEY lacks the key that data"):
+            self.enterContext(serve_fixture(self.program, "theatre"))
+        self.program.run("announce", "data", "--new-key", "USHER_DATA_KEY")
         with serve_fixture(self.program, "theatre") as [node]:
             self.connect(node)
             self.assertEqual(self.shop.send("buyer", "GET /wallet/bought").status, 503)
             node.wait_for_log("USHER_DATA_KEY does not decrypt")
-            self.assert_admits_once("guest")
+            self.assert_admitted("guest")
 
 
 class Continued(TheatreCase):
@@ -129,7 +110,7 @@ class Continued(TheatreCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.unpack()
+        cls.unpack_theatre()
         cls.addClassCleanup(cls.program.run, "verify", "data")
         cls.connect(*cls.enterClassContext(serve_fixture(cls.program, "theatre")))
 
@@ -151,15 +132,16 @@ class Continued(TheatreCase):
 
     def test_valid_ticket_codes_admit_once_and_ended_ones_do_not(self):
         for name in ("mailed_guest", "claimed_guest", "erased_guest", "received", "reduced"):
-            self.assert_admits_once(name)
+            self.assert_admitted(name)
         for name, code in [("claimed_gift", "code_replaced"), ("corrected_guest", "code_replaced"),
                            ("voided", "ticket_void")]:
-            self.assert_refused(code, "door", "POST /check-ins", {"code": f"$code_{name}"})
+            self.assert_refused(code, "door", "POST /check-ins",
+                                {"code": f"$code_{name}"} | at_door("general"))
 
     def test_a_guest_pays_with_the_link_of_an_open_order(self):
         self.shop.do("unpaid_guest", "POST /payments", payment("unpaid_guest"))
         self.shop.keep_code("late", "unpaid_guest", "unpaid_guest")
-        self.assert_admits_once("late")
+        self.assert_admitted("late")
 
     def test_a_guests_link_adds_the_order_to_an_account(self):
         self.shop.do("friend", "POST /orders/$order_guest/claim", {"token": "$link_guest"})
@@ -172,7 +154,7 @@ class Continued(TheatreCase):
             self.assert_refused("invalid_link", *accept, {"token": f"$link_{name}"})
         self.shop.do(*accept, {"token": "$link_open_gift"})
         self.shop.keep_code("accepted", "open_gift", "stranger")
-        self.assert_admits_once("accepted")
+        self.assert_admitted("accepted")
 
     def test_a_limited_code_counts_its_paid_and_its_reserved_use(self):
         order = ("friend", "POST /orders", places("general") | {"code": "three"})
@@ -213,9 +195,7 @@ class Continued(TheatreCase):
 
 
 def load_tests(loader, _tests, _pattern):
-    cases = [type(f"{case.__name__}[{release.name}]", (case,), {"release": release})
-             for release in RELEASES for case in (Copies, Continued)]
-    return unittest.TestSuite(map(loader.loadTestsFromTestCase, cases))
+    return for_releases(loader, "theatre", Copies, Continued)
 
 
 if __name__ == "__main__":

@@ -177,8 +177,7 @@ class EveryRelease(ReleaseCase):
         for payment in filter(None, (started, self.recorded["payments"].get("refund_due"))):
             self.stripe.add_charge(payment, 150_000)
         self.stripe.is_decisive = True
-        settings = self.settings | {"payments.look_up_after": "1s"}
-        with self.program.serve("data", settings) as node:
+        with self.program.serve("data", self.settings) as node:
             self.pay(node, "reserved")
             self.pay(node, "declined")
             path = f"/api/orders/{self.orders['started']}"

@@ -6,7 +6,7 @@ import unittest
 from market import DATA_KEY, serve_fixture
 from market_data import address, places
 from program import eventually
-from recorded_case import RecordedCase, for_releases, picked
+from recorded_case import RecordedCase, at_door, for_releases, picked
 from traces import files_with
 from venue_data import PUPIL, VISA, VenueData, drawing, seat, totp
 
@@ -125,7 +125,7 @@ class Continued(VenueCase):
     def test_an_unpaid_exchange_ends_the_old_ticket_when_it_is_paid(self):
         self.assertEqual(self.shop.basket("late_exchange", "unpaid_exchange", **VISA)["total"], 22)
         self.assert_ticket_admits("unpaid_exchange", "saturday")
-        old = {"code": "$code_offered", "showId": "$show_general"}
+        old = {"code": "$code_offered"} | at_door("general")
         self.assertEqual(self.shop.send("seller", "POST /check-ins", old).status, 410)
 
     def test_gift_cards_give_what_they_hold_and_no_more(self):
@@ -179,8 +179,8 @@ class Continued(VenueCase):
         self.assertEqual(self.sale("part_paid")["payLater"]["due"], 50)
         self.shop.do("seller", receipts, {"payment": "terminal", "amount": 50})
         self.assert_sale("part_paid", orderStatus="complete", owed=0)
-        scan = ("seller", "POST /check-ins", {
-            "ticketId": self.sale("part_paid")["items"][0]["ticketId"], "showId": "$show_general"})
+        scan = ("seller", "POST /check-ins", at_door("general") | {
+            "ticketId": self.sale("part_paid")["items"][0]["ticketId"]})
         self.settles_at(lambda: self.shop.send(*scan).status, 201)
 
     def test_an_excess_is_paid_back(self):
