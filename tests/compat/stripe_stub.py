@@ -56,8 +56,8 @@ class Stripe:
 
     def add(self, kind: str, **fields: Any) -> Any:
         with self.lock:
-            made = {"id": f"{kind[:2]}_{len(self.objects)}", "object": kind, "livemode": self.is_live,
-                    "created": int(time.time())} | fields
+            made = {"id": f"{kind[:2]}_{len(self.objects)}", "object": kind,
+                    "livemode": self.is_live, "created": int(time.time())} | fields
             self.objects[made["id"]] = made
             return made
 

@@ -23,8 +23,9 @@ SOURCE = Path(__file__).resolve().parents[2]
 REMOVED = {"accounts.invitation_needs_address", "accounts.refuse_common_passwords",
            "accounts.sellers_need_approval", "api.metrics_public", "api.strict",
            "auth.check_origin", "auth.cookie_secure", "journal.append_queue_max",
-           "payments.amounts", "payments.hold_payouts", "rate.count_by_proof", "tickets.titles",
-           "tickets.transfer_needs_confirmation"}
+           "payments.amounts", "payments.gateway_key_life", "payments.hold_payouts",
+           "payments.look_up_after", "payments.look_up_lag", "rate.count_by_proof",
+           "tickets.titles", "tickets.transfer_needs_confirmation"}
 RATES = {"rate.signins_per_minute_per_client", "rate.signups_per_minute_per_client"}
 WEAKER = {
     "production": set(),
