@@ -116,4 +116,20 @@ TEST_CASE("an appeal moves no money, and a late report neither starts nor ends o
   CHECK(sale.order.returns.size() == 1);
 }
 
+TEST_CASE("a stored resale that lacks its payout is held for review, and is then due") {
+  Sale sale{Payouts::none, {10'000}, /*is_resale=*/true};
+  REQUIRE(sale.credit(takings) == 10'000);
+  const Order::OpenBooks open{UserId{"reseller"}};
+  sale.run(open);
+  sale.release();
+  CHECK(sale.paid().books->needs_review);
+  CHECK(sale.credit(held) == 10'000);
+  sale.run(Order::Instruct{Order::Instruction::accept});
+  sale.run(open);
+  sale.run(Order::FinishClearing{});
+  CHECK_FALSE(sale.paid().books->needs_review);
+  CHECK(sale.credit(payable) == 10'000);
+  CHECK(sale.credit(takings) == 0);
+}
+
 }  // namespace order_opening_test

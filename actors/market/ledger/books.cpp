@@ -12,6 +12,7 @@
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/payment_service.hpp"
 
 namespace usher {
 namespace book_cases {
@@ -92,6 +93,28 @@ Task<std::size_t> open_old_books(Invocation call) {
     for (const OrderId& id : ids) tasks.push_back(book_cases::open_books(call, id));
     opened += co_await usher::all_of(std::move(tasks));
   }
+}
+
+Task<> review_unpaid_resales(Invocation call) {
+  using enum LedgerAccount;
+  const auto months = co_await call.market.ledger.months_of(std::nullopt);
+  const auto has_posted = [&](LedgerAccount account) {
+    return std::ranges::any_of(months, [account](const MonthTotals& month) {
+      return Balances{month.sales}[account] != 0;
+    });
+  };
+  // Only a shop that has sold both with and without payouts is searched.
+  if (!has_posted(takings) || !(has_posted(held) || has_posted(payable) || has_posted(transfers)))
+    co_return {};
+  PageRequest wanted{book_cases::orders_at_once, {}, "unpaid resales"};
+  do {
+    const auto page = co_await call.market.payments.all_orders(wanted);
+    for (const OrderRow& row : page.rows)
+      if (lacks_payout(row.state))
+        co_await clear_order(call.market, row.state.clearer(), row.id, call.deadline());
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return {};
 }
 
 }  // namespace usher

@@ -26,4 +26,7 @@ Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction
 // Answers with their number.
 Task<std::size_t> open_old_books(Invocation call);
 
+// Holds the proceeds of each resale that lacks_payout(), and lists it for the operator's review.
+Task<> review_unpaid_resales(Invocation call);
+
 }  // namespace usher

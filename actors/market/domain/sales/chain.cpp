@@ -36,6 +36,12 @@ bool has_books(const Order::State& order) {
                      [](const Order::Payment& each) { return each.books || !each.has_charge(); });
 }
 
+bool lacks_payout(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && order.resale && order.resale->by_payout && !pays_out(*payment) &&
+         proceeds_of(order) != Money{};
+}
+
 Money cover_between(const TicketId& ticket, const Order::State& earlier,
                     const Order::State& later) {
   const Order::Payment* first = earlier.captured_payment();

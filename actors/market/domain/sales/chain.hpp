@@ -55,6 +55,10 @@ namespace usher {
 [[nodiscard]] bool is_relistable(const OrderId& id, const Order::State& order,
                                  const TicketId& ticket_id, const Ticket::State& ticket);
 
+// A resale that owes its reseller a payout, but was paid without one. Releases up to 0.5.0 made
+// such sales after Connect was switched off.
+[[nodiscard]] bool lacks_payout(const Order::State& order);
+
 // Not if a reseller was paid for this sale: the refund would come out of that reseller's proceeds,
 // while the next sale's money went to the seller.
 [[nodiscard]] inline bool can_resell_by_refund(const Order::State& sale) {

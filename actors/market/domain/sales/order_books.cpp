@@ -290,6 +290,11 @@ Order::Decision decide_books(const Order::State& order, const Order::OpenBooks& 
     if ((is_sale && open.has_broken_chain) ||
         (!payment.books && book_rules::has_gone_wrong(order, payment)))
       books.needs_review = true;
+    // The operator may have paid the reseller in another way, so it waits for a review.
+    if (is_sale && lacks_payout(order)) {
+      books.hold.emplace();
+      books.needs_review = true;
+    }
     if (is_sale && open.forfeited && !is_forfeited(order, *open.forfeited))
       (books.forfeited ? *books.forfeited : books.forfeited.emplace()).push_back(*open.forfeited);
     if (is_sale && !payment.books && open.needs_clearing && !order.is_called_off)

@@ -35,9 +35,7 @@ export function Balance(): ReactNode {
         <Amounts amounts={balance[first]} />
         {payouts !== 'off' && (
           <p className={css.small}>
-            {payouts === 'held'
-              ? t`Proceeds are held until ${{ delay: durationText(payoutDelayMs) }} after the show ends, or after the sale of a ticket without a show. They are then due, and go out with the next payout.`
-              : t`Your share of each sale goes to your Stripe account with the payment.`}
+            {t`Proceeds are held until ${{ delay: durationText(payoutDelayMs) }} after the show ends, or after the sale of a ticket without a show. They are then due, and go out with the next payout.`}
           </p>
         )}
         {refusal && (
