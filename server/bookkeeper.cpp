@@ -61,11 +61,12 @@ struct Bookkeeper::Work {
     return payout_every_ms == 0 ? usual : std::min(usual, payout_every_ms);
   }
 
-  // Whether all that was missed below cluster version 13 is under way now.
+  // Whether all that earlier releases have missed is under way now.
   static Task<bool> catch_up(Invocation call) {
     const auto shows = co_await attempt(catch_up_shows(call));
     const auto takedowns = co_await attempt(tell_of_missed_takedowns(call));
-    co_return shows.has_value() && takedowns.has_value();
+    const auto resales = co_await attempt(review_unpaid_resales(call));
+    co_return shows.has_value() && takedowns.has_value() && resales.has_value();
   }
 
   // Whether all steps succeeded. An order that cannot be opened does not stop the payouts.
