@@ -9,7 +9,7 @@ namespace usher {
 
 // Each node adds the brand itself, because its logo is large.
 auto fields(As<PrintedTicket> auto& x) { return std::tie(x.title, x.code, x.facts, x.note); }
-auto unlisted(As<PrintedTicket> auto& x) { return std::tie(x.brand, x.day, x.seat); }
+auto unlisted(As<PrintedTicket> auto& x) { return std::tie(x.brand, x.day, x.seat, x.is_test); }
 
 MailPrinter::MailPrinter(Market& market, RemoteQueries& queries, std::size_t workers)
     : market_(market), queries_(queries), pool_(workers, queue_max, /*is_for_mail=*/true) {
