@@ -239,12 +239,11 @@ std::vector<Setting> all_settings() {
       text(SETTING(payments, methods), is_payment_methods,
            "one or more of card, bancontact, blik, eps, ideal, klarna, mobilepay, p24, paypal, "
            "revolut_pay and twint, separated by commas",
-           "The payment methods that the web client offers with stripe_intents. card includes "
+           "The payment methods that the web client offers. card includes "
            "Apple Pay and Google Pay."),
       text(SETTING(payments, stripe_publishable_key), is_publishable_key,
            "empty, or pk_ and up to 252 letters, digits and _",
-           "Enables Stripe's card form in the web client. Empty: card payments are available "
-           "through the API only."),
+           "Enables Stripe's card form in the web client. A live shop needs it."),
       duration(SETTING(payments, stripe_timeout_ms), 100, 5 * minute,
                "Timeout of one gateway request. After a timeout the outcome is unknown and the "
                "request is retried."),

@@ -104,7 +104,8 @@ Item signing_keys(const Shop& shop) {
             "this node takes no payments and writes no archive.",
             "Put the shop's original USHER_DATA_KEY back, and restart."};
   if (shop.secrets.data_keys.empty() || shop.value("usher_signing_keys_unencrypted") > 0)
-    return {"signing_keys", warning, "Whoever gets a backup can forge tickets.",
+    return {"signing_keys", warning,
+            "Whoever gets a backup can forge the tickets of an unencrypted signing key.",
             "Set USHER_DATA_KEY, and encrypt the signing keys: docs/reference/tickets.md."};
   return {"signing_keys", ok, "The keys that sign tickets are readable, and are stored encrypted."};
 }
@@ -180,6 +181,31 @@ Item money(const Shop& shop) {
   return {"money", ok, "This node knows of no dispute or refund that waits."};
 }
 
+// Each has an item of its own, so that each is mailed. They are listed only while they apply.
+void add_stuck_money(const Shop& shop, http::HealthList& list) {
+  constexpr std::int64_t dispute_notice_s = 3 * day_s;
+  const auto add = [&list](bool applies, const char* name, Item::Status status, const char* text,
+                           const char* advice) {
+    if (applies) list.push_back({name, status, text, advice});
+  };
+  const std::int64_t answer_in_s = shop.whole("usher_dispute_deadline_seconds") - shop.now_s;
+  add(answer_in_s > 0 && answer_in_s < dispute_notice_s, "dispute", failed,
+      "A dispute must be answered within three days.",
+      "Submit evidence in Stripe's dashboard, or accept the dispute.");
+  add(shop.value("usher_held_near_limit") > 0, "holding_limit", failed,
+      "Some proceeds will reach Stripe's holding limit before their release.",
+      "Release them in the tab Money of the operator's page, or refund the buyers.");
+  add(shop.value("usher_payouts_refused") > 0, "payouts", failed,
+      "Stripe refuses transfers or reversals for some payees.",
+      "The node's log says why. See docs/operating/runbook.md.");
+  add(shop.value("usher_tickets_stranded") > 0, "stranded", failed,
+      "Some tickets came back to accounts that are closed.",
+      "The tab Money of the operator's page lists them. Refund each one.");
+  add(shop.value("usher_ledger_payee_debts") > 0, "debts", warning,
+      "Some payees owe the shop money.",
+      "Their later proceeds pay it. The tab Money of the operator's page lists the debts.");
+}
+
 Item certificate(const Shop& shop) {
   const std::int64_t left_s = shop.whole("usher_certificate_ends_seconds") - shop.now_s;
   const std::string text = left_s < 0
@@ -209,6 +235,7 @@ http::HealthList judge_health(const Config& config, const Secrets& secrets,
        {rules::card_form, rules::currency, rules::mail_settings, rules::signing_keys,
         rules::operator_token, rules::copies, rules::disk, rules::money})
     list.push_back(rule(shop));
+  rules::add_stuck_money(shop, list);
   if (config.payments.uses_stripe()) list.push_back(rules::webhook(shop));
   if (config.mail.is_on()) list.push_back(rules::outbox(shop));
   if (config.tls.is_on()) list.push_back(rules::certificate(shop));

@@ -292,6 +292,10 @@ void Shop::look_around() {
   // One node reconciles and keeps the books for the whole cluster: the leader of the first shard.
   const Runtime& runtime = node_.runtime();
   const bool reconciles = !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
+  // From version 15 on, each node of a live shop has a data key.
+  if (reconciles && parts_.config.is_live && looks_ % looks_per_key_refresh == 0 &&
+      all_nodes_read_release_0_6())
+    node_.market().admission.keys().replace_plain_signer();
   if (parts_.config.payments.uses_stripe() && reconciler_.is_due(node_.market().now(), reconciles))
     reconciler_.start();
   bookkeeper_.look(reconciles && !not_ready_because(), was_restored(runtime),

@@ -8,7 +8,7 @@ from live_shop import KEYS, LiveShop
 from node_process import set_flags
 from operators_test import WithOperators
 from person import floor
-from program import OPERATOR, Program
+from program import OPERATOR, Program, eventually
 
 BANK = {"holder": "Town Theatre", "iban": "GB33BUKB20201555555555"}
 
@@ -150,6 +150,14 @@ class Starts(LiveShop):
                    **dict.fromkeys(KEYS, "") | {"STRIPE_KEY": "sk_test_of_the_shop"})
         self.serve("grown")
         self.serve("grown", USHER_DATA_KEY=f"{'new' * 11},{KEYS['USHER_DATA_KEY']}")
+
+    def test_a_live_shop_stops_signing_with_a_key_that_is_not_encrypted(self):
+        sandbox = Program(self.program.binary, self.program.folder, dict.fromkeys(KEYS, ""))
+        with sandbox.serve("plain", {"payments.currency": "eur"}) as node:
+            self.assertEqual(len(node.get("/api/ticket-keys").json["keys"]), 1)
+        with self.program.serve("plain", self.settings) as node:
+            eventually("another key", lambda: len(node.get("/api/ticket-keys").json["keys"]) > 1)
+            self.assertIn("\nusher_signing_keys_unencrypted 1\n", node.get("/metrics", OPERATOR).text)
 
     def test_a_missing_store_stops_the_start_until_it_is_announced(self):
         self.serve("lost")

@@ -141,6 +141,15 @@ void KeyRing::refresh() {
   runtime.forwarding->tell_others(news.take());
 }
 
+void KeyRing::replace_plain_signer() {
+  std::unique_lock lock{mutex_};
+  const bool is_plain = copy_.state && !copy_.state->keys.back().sealed_seed;
+  lock.unlock();
+  if (!is_plain) return;
+  const TimeMs soon = queries_.runtime().clock.now_ms() + lag_ms_max;
+  change(TicketKeys::Add{new_signing_key(soon)}, soon).start([](const auto&) {});
+}
+
 bool KeyRing::hear(std::string_view news) {
   if (!news.starts_with(key_ring::news_prefix)) return false;
   ByteReader in{news.substr(key_ring::news_prefix.size())};
