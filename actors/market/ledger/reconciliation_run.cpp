@@ -198,9 +198,18 @@ class Run {
         run_.on_progress(status_);
       } while (!cursor.empty());
     }
-    if (const auto read = read_balance(ledger, first_day); !read)
+    if (const auto read = read_balance(ledger, std::min(first_day, last_posted_day(now))); !read)
       return tl::unexpected{read.error()};
     return ledger;
+  }
+
+  // After a pause that is longer than the window, the balance is read from here, so no fee is lost.
+  [[nodiscard]] TimeMs last_posted_day(TimeMs now) const {
+    const PaymentMode mode = books_of(run_.gateway.mode());
+    const auto last = std::ranges::find_last(posted_costs_, mode, &Treasury::DayCosts::mode);
+    if (last.empty()) return now;
+    const TimeMs oldest = now - static_cast<DurationMs>(Treasury::days_max - 1) * Treasury::day_ms;
+    return BalanceHistory::day_of(std::max(oldest, last.front().booked_at()));
   }
 
   Step<void> read_balance(GatewayLedger& ledger, TimeMs from) {

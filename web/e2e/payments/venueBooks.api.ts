@@ -93,6 +93,20 @@ test('Stripe’s fees fall on the seller’s day, also after the zone has change
   }
 });
 
+test('no fee is left out after a pause that is longer than the window', async () => {
+  const { shop, seller } = await openVenue();
+  const billDaysAgo = (days: number) => {
+    shop.stripe.ledger.balance.post('stripe_fee', -100, { id: null, currency: 'eur' }).created -=
+      days * day_s;
+  };
+  billDaysAgo(20);
+  await expectReconciled(shop);
+  billDaysAgo(10);
+  await shop.restart({ settings: { 'payments.reconcile_window': '2d' } });
+  await expectReconciled(shop);
+  expect(await sumOf(seller, 'gatewayFees')).toBe(200);
+});
+
 test('a resale leaves the venue no worse off', async () => {
   const { shop, seller, ticketId } = await openVenue();
   const { id: showId } = await seller.ok('POST', '/api/shows', {
