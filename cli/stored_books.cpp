@@ -68,7 +68,7 @@ std::optional<StoredBooks> read_stored_books(std::span<const Journal* const> jou
   if (!seller) return books;
   const auto invoicer = aggregate_in<Invoicer>(journals, invoicer_of(*seller));
   const auto shows = first_rows<Show>(journals, View::shows_by_seller, owner_prefix(*seller),
-                                      Direction::descending);
+                                      Direction::ascending);
   if (!invoicer || !shows) return std::nullopt;
   if (auto zone = seller_zone_from(invoicer->state.get(), *shows))
     books.time_zone = *std::move(zone);

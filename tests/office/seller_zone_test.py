@@ -88,16 +88,20 @@ class Reports(NewYearsEve):
 
 
 class EnteredTimes(NewYearsEve):
-    def test_the_zone_is_that_of_most_published_shows(self):
+    def test_the_zone_is_that_of_the_oldest_published_show(self):
         self.assertIsNone(self.zone())
         form = {"title": "Gala", "venue": "Hall", "startsAt": "2037-06-14T19:30"}
         self.assert_refused(self.seller.call("POST", "shows", **form), "invalid_show", "timeZone")
         for _ in range(2):
             self.seller.does("POST", "shows", **form, timeZone="Asia/Tokyo")
         self.assertEqual(self.zone(), "Asia/Tokyo")
-        for zone, expected in (ZONE, ZONE), ("UTC", ZONE), ("UTC", "UTC"):
-            self.seller.publish(timeZone=zone)
-            self.assertEqual(self.zone(), expected)
+        first = self.seller.publish(timeZone=ZONE)
+        for _ in range(2):
+            self.seller.publish(timeZone="UTC")
+        self.assertEqual(self.zone(), ZONE)
+        self.seller.does("PUT", f"shows/{first}", timeZone="Europe/Berlin")
+        self.seller.does("POST", f"shows/{first}/cancel")
+        self.assertEqual(self.zone(), "Europe/Berlin")
 
     def test_a_time_without_a_zone_is_the_sellers(self):
         first = self.seller.publish(title="Nocturne", timeZone=ZONE)

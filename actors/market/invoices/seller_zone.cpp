@@ -1,9 +1,6 @@
 #include "actors/market/invoices/seller_zone.hpp"
 
-#include <algorithm>
-#include <ranges>
 #include <utility>
-#include <vector>
 
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
@@ -12,14 +9,6 @@
 namespace usher {
 namespace seller_zones {
 namespace {
-
-// The first of those that occur most often.
-template <class T>
-std::optional<T> most_common(const std::vector<T>& values) {
-  if (values.empty()) return std::nullopt;
-  return std::ranges::max(values, {},
-                          [&](const T& each) { return std::ranges::count(values, each); });
-}
 
 Task<std::optional<UserId>> find_main_seller(Invocation call) {
   ShowSearch all;
@@ -35,21 +24,17 @@ Task<std::optional<UserId>> find_main_seller(Invocation call) {
 }  // namespace seller_zones
 
 std::optional<std::string> seller_zone_from(const Invoicer::State* invoicer,
-                                            std::span<const ShowRow> newest_first) {
+                                            std::span<const ShowRow> oldest_first) {
   if (invoicer && !invoicer->details.time_zone.empty()) return invoicer->details.time_zone;
-  const bool has_published =
-      std::ranges::any_of(newest_first, [](const ShowRow& row) { return row.state.was_published; });
-  std::vector<std::string> zones;
-  for (const ShowRow& row : newest_first | std::views::reverse)
-    if (row.state.was_published || !has_published) zones.push_back(row.state.details.time_zone);
-  return seller_zones::most_common(zones);
+  if (oldest_first.empty()) return std::nullopt;
+  for (const ShowRow& row : oldest_first)
+    if (row.state.was_published) return row.state.details.time_zone;
+  return oldest_first.front().state.details.time_zone;
 }
 
 std::optional<UserId> main_seller_from(std::span<const ShowRow> earliest_first,
                                        std::span<const OrganisationRow> newest_first) {
-  std::vector<UserId> sellers;
-  for (const ShowRow& row : earliest_first) sellers.push_back(row.state.seller);
-  if (!sellers.empty()) return seller_zones::most_common(sellers);
+  if (!earliest_first.empty()) return earliest_first.front().state.seller;
   for (const OrganisationRow& row : newest_first)
     if (row.state.standing.is_approved) return row.state.seller;
   return std::nullopt;
@@ -66,8 +51,7 @@ Task<std::optional<std::string>> find_seller_zone(Invocation call, UserId seller
     co_return tl::unexpected{invoicer.error()};
   const Invoicer::State* details = invoicer ? invoicer->state.get() : nullptr;
   if (auto chosen = seller_zone_from(details, {})) co_return chosen;
-  const PageRequest newest{zone_rows_max, {}, seller.text};
-  const auto shows = co_await call.market.shows.shows_of(seller, newest);
+  const auto shows = co_await call.market.shows.oldest_shows_of(seller, zone_rows_max);
   co_return seller_zone_from(details, shows.rows);
 }
 

@@ -17,13 +17,13 @@ namespace usher {
 // So many shows or organisations are read to find a zone.
 inline constexpr std::size_t zone_rows_max = 50;
 
-// The zone of the invoice details. Without one, it is that of most of the seller's newest shows,
-// and the older show breaks a tie. Drafts count only until a show is published. `invoicer` may be
+// The zone of the invoice details. Without one, it is that of the seller's oldest published show,
+// so later shows move no month. Drafts count only until a show is published. `invoicer` may be
 // null. nullopt if the seller has neither a zone nor a show.
 [[nodiscard]] std::optional<std::string> seller_zone_from(
-    const Invoicer::State* invoicer, std::span<const AggregateRow<Show>> newest_first);
+    const Invoicer::State* invoicer, std::span<const AggregateRow<Show>> oldest_first);
 
-// The seller whose zone is the shop's: the one with most of its earliest listed shows, or else the
+// The seller whose zone is the shop's: the one with its earliest listed show, or else the
 // newest approved organisation.
 [[nodiscard]] std::optional<UserId> main_seller_from(
     std::span<const AggregateRow<Show>> earliest_first,

@@ -1,5 +1,6 @@
 #include "actors/market/shows/show_service.hpp"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -164,6 +165,21 @@ struct OfSeller {
   }
 };
 
+struct OldestOfSeller {
+  static constexpr QueryId id = QueryNumber::venue_lines + 1;
+  using Item = ShowRow;
+  UserId seller;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return paged(node.queue_for(page), page);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const auto rows = rows_in(View::shows_by_seller, owner_prefix(seller));
+    return read_view_page<Show, Item>(node.journal(), rows, page, scan);
+  }
+};
+
 struct Dates {
   static constexpr QueryId id = QueryNumber::dates_of_seller;
   using Item = ShowRow;
@@ -289,7 +305,8 @@ struct Picture {
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers), recent_(std::make_shared<RecentShows>()) {
   using namespace show_query;
-  define_lists<Search, OfSeller, Dates, Tickets, Missed, PlanPiece, Picture>(queries, readers);
+  define_lists<Search, OfSeller, OldestOfSeller, Dates, Tickets, Missed, PlanPiece, Picture>(
+      queries, readers);
 }
 
 Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions options) const {
@@ -356,6 +373,14 @@ Task<Page<ShowRow>> ShowService::search(ShowSearch search) const {
 
 Task<Page<ShowRow>> ShowService::shows_of(UserId seller, PageRequest page) const {
   return read_list(queries_, readers_, show_query::OfSeller{std::move(seller), std::move(page)});
+}
+
+Task<Page<ShowRow>> ShowService::oldest_shows_of(UserId seller, std::size_t limit) const {
+  const show_query::OldestOfSeller query{seller, {limit, {}, seller.text}};
+  if (all_nodes_read_release_0_6()) co_return co_await read_list(queries_, readers_, query);
+  auto newest = co_await shows_of(seller, query.page);
+  std::ranges::reverse(newest.rows);
+  co_return newest;
 }
 
 Task<Page<ShowRow>> ShowService::dates_of(DateFilter filter, PageRequest page) const {

@@ -79,7 +79,7 @@ const fieldHints = () => ({
   returnFee: t`What you keep of each returned ticket. Empty: nothing.`,
   exchangeHoursBefore: t`Hours before the start. Empty: only the box office exchanges tickets.`,
   exchangeFee: t`What you keep of each exchanged ticket. Empty: nothing.`,
-  resaleFee: t`What you keep of the reseller’s refund. A venue’s own shop keeps at least the cost of the new card payment.`,
+  resaleFee: t`What you keep of the reseller’s refund. You keep at least the cost of the new card payment.`,
   payLaterDays: t`Days. Empty: online buyers pay at once.`,
   payLaterPlaces: t`How many tickets online buyers may have reserved at a time.`,
   addressAbove: t`Larger orders are asked for an invoice address. Empty: it is optional.`,
