@@ -10148,7 +10148,7 @@ components:
         resaleFee: {type: number, description: What the seller keeps from the refund for a resale.}
         resaleCost:
           type: object
-          description: "What a venue keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment."
+          description: "What the seller keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment."
           required: [basisPoints, fixed]
           properties:
             basisPoints: {type: integer}

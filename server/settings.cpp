@@ -63,7 +63,7 @@ MarketOptions runtime_options(const Config& config) {
                    .can_prove = config.mail.is_on(),
                    .answers_kept_ms = config.orders.answers_kept_ms,
                    .is_venue = config.accounts.single_venue};
-  if (config.accounts.single_venue && config.payments.uses_stripe()) {
+  if (config.payments.uses_stripe()) {
     const AmountLimits amounts = stripe_limits(currency_of(config));
     options.rules.resale_cost = CardCost{amounts.min, amounts.step};
   }

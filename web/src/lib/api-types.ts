@@ -7397,7 +7397,7 @@ export interface components {
             entry?: components["schemas"]["EntryTimes"];
             /** @description What the seller keeps from the refund for a resale. */
             resaleFee?: number;
-            /** @description What a venue keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment. */
+            /** @description What the seller keeps instead, if it is more than `resaleFee`: a share of the resale price, rounded up, and a fixed amount. It pays for the new buyer's card payment. */
             resaleCost?: {
                 basisPoints: number;
                 fixed: number;

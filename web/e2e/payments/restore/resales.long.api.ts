@@ -233,11 +233,11 @@ test.each(['account', 'gift', 'resale'])('without payouts the giver and the rese
   const { id } = await buyer.ok('POST', '/api/orders', { ticketId });
   await buyer.ok('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
   const spent = () => [orderId, id].map((order) => shop.stripe.ledger.spentOn(order));
-  await expect.poll(spent).toEqual([500, 1500]);
+  await expect.poll(spent).toEqual([618, 1500]);
   await restore();
   await shop.reconcile(); // the original shop may still be running
   expect(await giver.ok('GET', `/api/orders/${orderId}/payment`)).toMatchObject({ refunds: [] });
-  expect(spent()).toEqual([500, 1500]);
+  expect(spent()).toEqual([618, 1500]);
   await recover(shop);
   await expect.poll(spent).toEqual([0, 0]);
   for (const address of [email, await addressOf({ caller: giver })]) expect((await inbox.take(address, /^Resale undone/)).text).toContain('technical fault');
@@ -258,6 +258,6 @@ test('without payouts a reseller gets only the resale’s price, although its re
   await restore();
   await expect.poll(bought.refunds).toEqual(['pending', 'pending']);
   await recover(shop);
-  expect(await bought.sale()).toMatchObject({ owed: 16, refunds: [{ amount: 1 }, { amount: 15 }] });
+  expect(await bought.sale()).toMatchObject({ owed: 14.82, refunds: [{ amount: 1 }, { amount: 13.82 }] });
   expect(await buyer.ok('GET', `/api/orders/${id}/payment`)).toMatchObject({ items: [{ status: 'valid' }] });
 });
