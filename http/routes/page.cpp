@@ -60,6 +60,10 @@ RouteTask<std::optional<Page<TicketRow>>> first_tickets(Context& context, const 
   co_return std::optional{*std::move(page)};
 }
 
+RouteTask<std::string> charge_request(Context& context, const Request& request) {
+  return charge_caller(context, request, Allowance::requests, context.market.now());
+}
+
 // A free coroutine: what a lambda captures would not outlive its first suspension safely.
 Reply page_with_state(Context& context, const Request& request, const std::string& index_html) {
   Response response;
@@ -68,7 +72,8 @@ Reply page_with_state(Context& context, const Request& request, const std::strin
   response.header("Cache-Control", "private, no-store");  // it names who is signed in
   // What is for sale is asked for here as by any other request. Without it the page is whole, and
   // asks by itself.
-  if (refuse_request(context, request)) co_return response;
+  const auto allowed = co_await attempt(charge_request(context, request));
+  if (!allowed) co_return response;
   const auto at = response.body.find(placeholder);
   const auto show = co_await show_of_page(context, request);
   const PageShow* page_show = show ? &*show : nullptr;
@@ -107,7 +112,8 @@ Response plain_text(int status, std::string text, const Request& request) {
 // The only page that other sites may frame. It is the same for everybody, so a site that tricks a
 // visitor into clicking on it gains nothing.
 Reply embedded_page(Context& context, const Request& request, const StaticFiles& files) {
-  if (refuse_request(context, request)) co_return plain_text(429, "Too many requests\n", request);
+  const auto allowed = co_await attempt(charge_request(context, request));
+  if (!allowed) co_return plain_text(429, "Too many requests\n", request);
   const UserId seller{request.path.substr(embed_path.size())};
   const auto venue = co_await attempt(context.market.venues.get(seller, context.deadline()));
   if (!venue) co_return plain_text(503, "Service unavailable\n", request);
@@ -131,7 +137,8 @@ Reply embedded_page(Context& context, const Request& request, const StaticFiles&
 }
 
 Reply sitemap(Context& context, const Request& request) {
-  if (refuse_request(context, request)) co_return plain_text(429, "Too many requests\n", request);
+  const auto allowed = co_await attempt(charge_request(context, request));
+  if (!allowed) co_return plain_text(429, "Too many requests\n", request);
   auto xml = co_await attempt(sitemap_of(context, request));
   if (!xml) co_return plain_text(503, "Service unavailable\n", request);
   Response response;
