@@ -135,3 +135,20 @@ test.each([
   const links = screen.queryAllByRole('link', { name: 'Sign in with a link' });
   expect(links.map((link) => link.getAttribute('href'))).toEqual(targets);
 });
+
+test.each([
+  ['/auth/confirm#token=mailed', 'Confirm my address', '/api/users/confirmation/complete'],
+  ['/my-tickets', 'Add the orders of my address', '/api/users/me/guest-orders'],
+  ['/orders/ID#guest=mailed', 'Add it to my account', '/api/orders/ID/claim'],
+])('opening %s changes nothing until "%s" is pressed', async (page, label, path) => {
+  server.user = nora;
+  answer(server, 'GET /api/users/me', { ...nora, confirmed: true, proved: true });
+  const { id } = server.addOrder(server.addTicket(), { status: 'complete' });
+  const route = `POST ${path.replace('ID', id)}`;
+  answer(server, route, { orderIds: [] });
+  const { user } = openPage(page.replace('ID', id), server, { shop });
+  const control = await button(label);
+  expect(server.requests('POST')).toEqual([]);
+  await user.click(control);
+  await expect.poll(() => server.requests(route)).toHaveLength(1);
+});
