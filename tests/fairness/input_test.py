@@ -70,6 +70,8 @@ class UnknownNames(Shop):
                 self.node.call("PUT", f"/api/{path}", self.seller.does("GET", path),
                                self.seller.headers, 200)
         self.seller.does("POST", "shows", **self.seller.does("GET", f"shows/{self.show}"))
+        self.assert_refused(self.seller.call("PUT", f"productions/{production['id']}",
+                                             dates=["2037-06-15T19:30"]), "invalid_show", "dates")
 
     def test_a_read_only_field_alone_is_refused(self):
         self.assert_refused(self.seller.call("PUT", f"shows/{self.show}", capacity=9),

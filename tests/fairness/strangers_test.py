@@ -1,7 +1,7 @@
 """Strangers learn nothing about a sale or a person."""
 import unittest
 
-from fair_shop import FairShop, Person, link_of, outcome
+from fair_shop import PASSWORD, FairShop, Person, link_of, outcome
 
 CATEGORIES = [{"name": "Floor", "price": 20, "capacity": 5},
               {"name": "Sponsors", "price": 7.77, "capacity": 5, "hidden": True}]
@@ -91,6 +91,23 @@ class TypedAddresses(FairShop):
                 self.assertEqual(outcome(stranger.order_as_guest(show, quantity, owner.email)),
                                  "201")
             owner.buy_as_guest(show, 4)
+
+    def test_a_change_of_address_does_not_tell_whether_it_has_an_account(self):
+        other = self.member()
+        for email, links in (other.email, 0), ("free@example.com", 1):
+            curious, mailbox = self.member(), self.browser(email=email)
+            before = len(self.mails(mailbox, ""))
+            self.assertEqual(curious.tries("POST", "users/address", email=email, password=PASSWORD),
+                             "202")
+            self.only_mail(curious, "Your e-mail address is being changed")
+            self.assertEqual(len(self.mails(mailbox, "")) - before, links)
+
+    def test_a_holder_cannot_try_address_after_address(self):
+        holder = self.member()
+        [ticket] = holder.book(self.seller.publish())
+        self.assertEqual([holder.tries("POST", f"tickets/{ticket['id']}/transfer",
+                                       email=f"guess{n}@example.com") for n in range(31)],
+                         ["400 unknown_account"] * 30 + ["429 too_many_requests"])
 
 
 if __name__ == "__main__":

@@ -122,7 +122,7 @@ std::string printed_reference(const TicketKeys::State& keys, const TicketRow& ro
 }
 
 Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
-                            std::optional<ShowId> only) {
+                            std::optional<ShowId> only, bool& is_truncated) {
   std::vector<ShowId> shows(1, only.value_or(ShowId{}));
   if (!only) shows = co_await shows_not_over(call, seller);
   const auto keys =
@@ -142,6 +142,7 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
     const auto read = co_await attempt(each_ticket(call, show, look));
     if (has_failed(read)) co_return tl::unexpected{read.error()};
   }
+  is_truncated = examined >= reference_tickets_max;
   co_return ids;
 }
 
@@ -165,7 +166,7 @@ Task<Ids> by_seat(Invocation call, ShowId show, std::string text) {
 }
 
 Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
-                          std::optional<ShowId> show, bool is_unknown) {
+                          std::optional<ShowId> show, bool is_unknown, bool& is_truncated) {
   if (const auto code = TicketCode::parse(text)) co_return co_await by_ticket(call, code->ticket);
   if (const auto id = TicketId::parse(text)) {
     auto ids = co_await by_ticket(call, *id);
@@ -174,14 +175,16 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   }
   if (text.contains('@')) co_return co_await by_account(call, seller, text);
   const std::string serial = serial_in(text);
-  if (!serial.empty()) co_return co_await by_door_reference(call, seller, serial, show);
+  if (!serial.empty())
+    co_return co_await by_door_reference(call, seller, serial, show, is_truncated);
   const std::string reference = door_reference_in(text, is_unknown);
   if (show && is_unknown && text.contains(' ') &&
       text.find_first_of("0123456789") != std::string::npos) {
     auto seated = co_await by_seat(call, *show, text);
     if (!seated.empty()) co_return seated;
   }
-  if (!reference.empty()) co_return co_await by_door_reference(call, seller, reference, show);
+  if (!reference.empty())
+    co_return co_await by_door_reference(call, seller, reference, show, is_truncated);
   co_return Ids{};
 }
 
@@ -191,8 +194,9 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
 Task<SearchResult> search_orders(Invocation call, UserId seller, std::string text,
                                  std::optional<ShowId> show) {
   auto indexed = co_await call.market.audience.find(seller, text, show);
-  const auto ids =
-      co_await order_search::by_form_of_text(call, seller, text, show, indexed.rows.empty());
+  bool is_truncated = false;
+  const auto ids = co_await order_search::by_form_of_text(call, seller, text, show,
+                                                          indexed.rows.empty(), is_truncated);
   std::vector<OrderRow> rows = std::move(indexed.rows);
   std::size_t added = 0;
   for (auto id = ids.rbegin(); id != ids.rend() && added <= AudienceService::found_max; ++id) {
@@ -205,8 +209,10 @@ Task<SearchResult> search_orders(Invocation call, UserId seller, std::string tex
   }
   std::ranges::sort(rows, std::greater{},
                     [](const OrderRow& row) { return std::tie(row.state.placed_at, row.id); });
-  const bool is_truncated = rows.size() > AudienceService::found_max;
-  if (is_truncated) rows.resize(AudienceService::found_max);
+  if (rows.size() > AudienceService::found_max) {
+    rows.resize(AudienceService::found_max);
+    is_truncated = true;
+  }
   co_return SearchResult{std::move(rows), is_truncated};
 }
 

@@ -19,7 +19,7 @@ inline constexpr std::size_t reference_tickets_max = 250'000;
 
 struct SearchResult {
   std::vector<OrderRow> rows;
-  bool is_truncated = false;  // more orders match
+  bool is_truncated = false;  // more orders may match
 };
 
 // Orders for the seller's shows, newest first, and at most AudienceService::found_max. The text is

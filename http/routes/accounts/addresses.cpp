@@ -24,17 +24,21 @@ namespace {
 
 constexpr DurationMs link_ms = 86'400'000;
 
-// The old address is told first, so that no change goes unannounced.
-Task<Seen<Mail>> mail_links(Invocation call, MailId id, Account::State account, std::string email) {
+// The old address is told first, so that no change goes unannounced. An address that has an account
+// gets no link, and nothing tells the caller so.
+Task<> mail_links(Invocation call, MailId id, Account::State account, std::string email,
+                  bool is_taken) {
   const Mail::Command notice = Mail::Queue{{MailKind::address_notice, account.user}, account.email};
   const auto notice_id = id_from_hash<MailId>(id.hex(), "notice");
   co_await call.market.outbox.ask(notice_id, notice, call.ask_options());
+  if (is_taken) co_return {};
   const Mail::Command link = Mail::Queue{{.kind = MailKind::change_address,
                                           .to = account.user,
                                           .title = to_hex(link_for(account).password_mark),
                                           .until = call.market.now() + link_ms},
                                          email};
-  co_return co_await call.market.outbox.ask(id, link, call.ask_options());
+  co_await call.market.outbox.ask(id, link, call.ask_options());
+  co_return {};
 }
 
 // POST /api/users/address {email, password}  ->  202 | 400 | 401 | 409 | 429 | 503
@@ -50,10 +54,12 @@ Reply request_change(Context& context, const Request& request, const JsonValue& 
           account.state.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
   const auto other = co_await attempt(account_by_address(context, email));
-  if (other) co_return field_error(code::email_in_use, phrase("Email in use"), "email");
-  if (!is(other.error(), Rejection::not_found)) co_return problem(other.error());
+  if (other && other->state.user == account.state.user)
+    co_return field_error(code::email_in_use, phrase("Email in use"), "email");
+  if (!other && !is(other.error(), Rejection::not_found)) co_return problem(other.error());
   const auto claimed = co_await attempt_of(context, request);
-  co_await mail_links(context.call_by({}), MailId{claimed.id}, account.state, email);
+  co_await mail_links(context.call_by({}), MailId{claimed.id}, account.state, email,
+                      other.has_value());
   co_return json_response(202, "{}");
 }
 

@@ -20,6 +20,7 @@ constexpr std::size_t cache_bytes_max = std::size_t{8} * 1024 * 1024;
 struct Rendered {
   std::string json;
   std::string etag;
+  bool is_truncated = false;
 
   [[nodiscard]] std::size_t bytes() const {
     constexpr std::size_t overhead = 4'096;
@@ -30,6 +31,7 @@ using Cache = SharedReads<Rendered>;
 
 Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
                     const Currency& currency) {
+  const bool is_truncated = rows.size() >= AllocationService::resales_max;
   // A category may be newer than the show as it was read.
   std::erase_if(rows, [&](const TicketRow& row) {
     return row.state.seat.category >= show.categories.size();
@@ -49,7 +51,7 @@ Cache::Value render(const Show::State& show, std::vector<TicketRow> rows,
     json.end_object();
   };
   const std::string text = json_of([&](JsonWriter& json) { json.array(rows, write); });
-  return std::make_shared<const Rendered>(Rendered{text, content_etag(text)});
+  return std::make_shared<const Rendered>(Rendered{text, content_etag(text), is_truncated});
 }
 
 Task<Cache::Value> load(Invocation call, ShowId id, Currency currency) {
@@ -74,6 +76,7 @@ Reply get_resales(std::shared_ptr<Cache> cache, Context& context, const Request&
   auto response = json_response(200, {});
   response.shared_body = std::shared_ptr<const std::string>(current, &current->json);
   response.header("ETag", current->etag);
+  if (current->is_truncated) response.header("Usher-Truncated", "true");
   co_return response;
 }
 
