@@ -1989,7 +1989,7 @@ paths:
         '200':
           description: At most 50 orders, newest first.
           headers:
-            Usher-Truncated: {description: 'Present if more orders match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
+            Usher-Truncated: {description: 'Present if more orders may match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}
@@ -2112,6 +2112,7 @@ paths:
       summary: Ask to change the account's e-mail address.
       description: |
         The new address gets a link that works for a day, and the old one a notice.
+        An address that has another account gets no link, and the answer is the same.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -3227,6 +3228,8 @@ paths:
       responses:
         '200':
           description: At most 1,000 offers. The list may be a second old.
+          headers:
+            Usher-Truncated: {description: Present if there may be more offers., schema: {type: string, enum: ['true']}}
           content:
             application/json:
               schema:
@@ -5891,7 +5894,7 @@ paths:
         '200':
           description: At most 50 orders.
           headers:
-            Usher-Truncated: {description: 'Present if more orders match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
+            Usher-Truncated: {description: 'Present if more orders may match. Narrow the text, or give `showId`.', schema: {type: string, enum: ['true']}}
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/FoundOrder'}}

@@ -342,6 +342,12 @@ Validated<ShowForm> read_production_form(const JsonValue& body, const Show::Stat
                                          const ValidationLimits& limits, TimeMs now,
                                          std::string_view zone) {
   auto form = read_form(body, model, limits, FormOf::production, 0, zone);
+  // A production that is sent back as it was read lists its dates as objects.
+  if (form && model && !std::ranges::all_of(body.list_of("dates"), &JsonValue::is_object))
+    return tl::unexpected{Complaints{complaint_of(
+        code::invalid_show,
+        phrase("An edit cannot change the dates. Add dates, or edit the show of one date"),
+        "dates")}};
   if (!form || model) return form;
   auto dates = read_dates(body, form->details, now);
   if (!dates) return tl::unexpected{std::move(dates.error())};

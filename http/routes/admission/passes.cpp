@@ -184,7 +184,12 @@ Reply replace_code(Context& context, const Request& request, const Holding& hold
 Reply transfer(Context& context, const Request& request) {
   const auto holding = co_await attempt(holding_of(context, request));
   if (!holding) co_return co_await unless_transferred(context, request, holding.error());
+  // The answer tells whether an address has an account, so misses are limited.
+  RateLimiter& misses = context.allowances[Allowance::buyers_mails];
+  if (const auto wait_s = misses.refuse(holding->claimant.user.text, context.steady_now()))
+    co_return too_many_requests(*wait_s);
   const auto recipient = co_await account_named_in(context, holding->body);
+  misses.give_back(holding->claimant.user.text);
   if (recipient.state->user == holding->claimant.user)
     co_return invalid_admission_field("email", phrase("the address of another account"));
   if (context.options.refuses_unconfirmed_recipients && !recipient.state->confirmed)

@@ -1218,6 +1218,7 @@ export interface paths {
         /**
          * Ask to change the account's e-mail address.
          * @description The new address gets a link that works for a day, and the old one a notice.
+         *     An address that has another account gets no link, and the answer is the same.
          */
         post: operations["requestAddressChange"];
         delete?: never;
@@ -11139,7 +11140,7 @@ export interface operations {
             /** @description At most 50 orders, newest first. */
             200: {
                 headers: {
-                    /** @description Present if more orders match. Narrow the text, or give `showId`. */
+                    /** @description Present if more orders may match. Narrow the text, or give `showId`. */
                     "Usher-Truncated"?: "true";
                     [name: string]: unknown;
                 };
@@ -13135,6 +13136,8 @@ export interface operations {
             /** @description At most 1,000 offers. The list may be a second old. */
             200: {
                 headers: {
+                    /** @description Present if there may be more offers. */
+                    "Usher-Truncated"?: "true";
                     [name: string]: unknown;
                 };
                 content: {
@@ -16858,7 +16861,7 @@ export interface operations {
             /** @description At most 50 orders. */
             200: {
                 headers: {
-                    /** @description Present if more orders match. Narrow the text, or give `showId`. */
+                    /** @description Present if more orders may match. Narrow the text, or give `showId`. */
                     "Usher-Truncated"?: "true";
                     [name: string]: unknown;
                 };

@@ -114,7 +114,7 @@ struct AtCounter {
 struct GuestDetails {
   Contact contact;
   OnlineGuest guest;
-  UserId counted_as;  // the same for all of this show's orders with one e-mail address
+  UserId counted_as;  // the same for all of this show's orders by one visitor
 };
 
 struct Correction {
