@@ -75,8 +75,10 @@ struct RouteOptions {
   std::optional<DurationMs> payout_delay_ms;  // set if the shop holds payouts
   DurationMs holding_limit_ms = DurationMs{90} * 86'400'000;
 
-  // With the sandbox every payment is a test, and orders keep the course's shape.
-  [[nodiscard]] bool marks_test_orders() const { return gateway != "sandbox"; }
+  // In the course's sandbox every payment is a test, and orders keep the course's shape.
+  [[nodiscard]] bool marks_test_orders() const {
+    return gateway != "sandbox" || !events_have_course_shape;
+  }
   std::string_view mail_transport = "off";  // or smtp, or folder
   [[nodiscard]] bool sends_mail() const { return mail_transport != "off"; }
   bool refuses_unconfirmed_recipients = false;  // of transfers, where nobody can confirm an address

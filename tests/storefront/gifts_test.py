@@ -77,6 +77,14 @@ class Gifts(OfficeShop):
                            lambda: self.seller.tries("POST", "gifts/accept", **gift))
         self.assertEqual(sorted(answers), ["204", "400 invalid_link"])
 
+    def test_without_payouts_only_the_buyer_resells_because_the_refund_is_the_buyers(self):
+        for ticket in self.ann.buy(self.seller.sell()), self.ann.book(self.seller.publish())[0]:
+            resale = f"tickets/{ticket['id']}/resale"
+            self.ben.does("POST", "gifts/accept", **self.give(self.ann, [ticket]))
+            self.assertEqual(self.ben.tries("POST", resale, price=10), "400 ticket_withdrawn")
+            self.ann.does("POST", "gifts/accept", **self.give(self.ben, [ticket]))
+            self.assertEqual(self.ann.tries("POST", resale, price=10), "200")
+
     def test_the_link_of_a_blocked_giver_waits(self):
         gift = self.give(self.ann, self.ann.book(self.show))
         self.block(self.ann)

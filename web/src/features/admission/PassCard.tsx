@@ -44,7 +44,7 @@ export function PassCard({ pass, all, name }: { pass: Pass; all: Pass[]; name?: 
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   const isOffered = pass.status === 'on_resale';
-  const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 || guestToken() ? ['gift', 'code'] : ['gift', 'resale', 'code'];
+  const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 || (pass.received && pass.resalePaidBy === 'refund') || guestToken() ? ['gift', 'code'] : ['gift', 'resale', 'code'];
   if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
   if (pass.returnTerms && !pass.disputed) actions.push('return');
   const isReserved = pass.beingResold ?? pass.withdrawalPending;
