@@ -35,7 +35,9 @@ Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::Of
   co_await require_undisputed_sources(call, order);
   if (const auto restriction = restriction_of(*order.state, pass.id))
     co_return refusal_during(*restriction);
-  if (!offer.by_payout && !can_resell_by_refund(*order.state))
+  // A refund goes to the buyer's card, so somebody who was given the ticket would get nothing.
+  const bool is_gift = pass.ticket.sale()->transferred && order.state->buyer != call.user();
+  if (!offer.by_payout && (is_gift || !can_resell_by_refund(*order.state)))
     co_return rejected_as(Rejection::resale_closed,
                           phrase("This ticket cannot be resold, but you can transfer it"));
   const Order::Payment* payment = order.state->captured_payment();

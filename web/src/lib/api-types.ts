@@ -5387,7 +5387,7 @@ export interface components {
             ticket: components["schemas"]["OrderedTicket"];
             version: components["schemas"]["Version"];
             id: components["schemas"]["Id"];
-            /** @description Present if it was paid without real money and the gateway is not the sandbox. */
+            /** @description Present if it was paid without real money */
             test?: boolean;
             refundStatus?: components["schemas"]["RefundStatus"];
             disputeStatus?: components["schemas"]["DisputeStatus"];
@@ -7883,7 +7883,7 @@ export interface components {
             ticketId: components["schemas"]["Id"];
             /** @description The gateway's name for the money. */
             charge?: string;
-            /** @description Present if it was paid without real money and the gateway is not the sandbox. */
+            /** @description Present if it was paid without real money */
             test?: boolean;
             refundStatus?: components["schemas"]["RefundStatus"];
             disputeStatus?: components["schemas"]["DisputeStatus"];

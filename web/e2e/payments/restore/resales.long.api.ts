@@ -219,16 +219,13 @@ test('a lost gift that was resold returns to its giver, and a payout that has re
   await expect.poll(afterPayouts).toEqual([0, 0, 9500, 500]);
 });
 
-test.each(['account', 'gift', 'resale'])('without payouts the giver and the reseller hear of a lost resale, from a backup of before the %s', async (moment) => {
+test('without payouts the reseller hears of a lost resale', async () => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: mail });
-  const { buyer: giver, ticketId, id: orderId } = await Purchase.paid(shop);
-  let restore = await shop.backUp();
-  const [reseller, buyer] = [await shop.person(), await shop.person()];
+  const { buyer: reseller, ticketId, id: orderId } = await Purchase.paid(shop);
+  const buyer = await shop.person();
   const email = await addressOf({ caller: reseller });
-  if (moment === 'gift') restore = await shop.backUp();
-  await giver.ok('POST', `/api/tickets/${ticketId}/transfer`, { email });
-  if (moment === 'resale') restore = await shop.backUp();
+  const restore = await shop.backUp();
   await reseller.ok('POST', `/api/tickets/${ticketId}/resale`, { price: 15 });
   const { id } = await buyer.ok('POST', '/api/orders', { ticketId });
   await buyer.ok('POST', '/api/payments', { orderId: id, paymentMethod: 'pm_card_visa' });
@@ -236,11 +233,11 @@ test.each(['account', 'gift', 'resale'])('without payouts the giver and the rese
   await expect.poll(spent).toEqual([618, 1500]);
   await restore();
   await shop.reconcile(); // the original shop may still be running
-  expect(await giver.ok('GET', `/api/orders/${orderId}/payment`)).toMatchObject({ refunds: [] });
+  expect(await reseller.ok('GET', `/api/orders/${orderId}/payment`)).toMatchObject({ refunds: [] });
   expect(spent()).toEqual([618, 1500]);
   await recover(shop);
   await expect.poll(spent).toEqual([0, 0]);
-  for (const address of [email, await addressOf({ caller: giver })]) expect((await inbox.take(address, /^Resale undone/)).text).toContain('technical fault');
+  expect((await inbox.take(email, /^Resale undone/)).text).toContain('technical fault');
 });
 
 test('without payouts a reseller gets only the resale’s price, although its refund is found before its payment', async () => {

@@ -33,7 +33,6 @@ const doneMessages = () => ({
 const paymentNotes = () => ({
   payout: t`You are paid through your payout account, less the shop’s fee. The money may be held until after the show.`,
   refund: t`The price is refunded to the card that you paid with.`,
-  giver: t`The price is refunded to the card that bought this ticket, which may not be yours.`,
 });
 
 function feeNote({ resaleFee, resaleCost }: Pass, currency: Currency): string {
@@ -93,7 +92,7 @@ function ChangeForm({ pass, label, action, close }: Props & { action: Exclude<Ac
       close();
     },
   });
-  const paidBy = pass.resalePaidBy === 'payout' ? 'payout' : pass.received ? 'giver' : 'refund';
+  const paidBy = pass.resalePaidBy ?? 'refund';
   const limit = pass.resaleLimit === undefined ? '' : t`At most ${{ price: money(pass.resaleLimit, currency) }}.`;
   const input = { value: text, onChange: (event: { target: HTMLInputElement }) => setText(event.target.value) };
   return (
