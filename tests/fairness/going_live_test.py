@@ -1,7 +1,7 @@
 """What a shop has sold for test money is marked, and is worth nothing once it is live."""
 import unittest
 
-from fair_shop import places
+from fair_shop import PASSWORD, places
 from live_shop import KEYS, LiveShop
 from mail_server import text_in
 
@@ -36,7 +36,11 @@ class GoingLive(LiveShop):
         seller.does("PUT", "seller/gift-cards", onSale=True)
         card = seller.does("POST", f"sellers/{seller.id}/gift-cards", amount=50, payment="cash")
         counter = seller.does("POST", "box-office/sales", payment="cash", **places(show))
-        held = {"paid": (ann, paid), "free": (ann, ann.book(free)[0]),
+        unproved = self.browser().sign_up()
+        awaited = unproved.hold(free)
+        unproved.prove(password=PASSWORD)
+        held = {"free after a proof": (unproved, unproved.pay(awaited)[0]),
+                "paid": (ann, paid), "free": (ann, ann.book(free)[0]),
                 "standalone": (ann, ann.buy(seller.sell())),
                 "transferred": (ben, ann.transfer(given, ben)),
                 "resold": (ben, ben.buy(resold["id"]))}
@@ -46,7 +50,7 @@ class GoingLive(LiveShop):
         for subject, person in ("Your ticket", ann), ("You received", ben):
             self.assertEqual({NOTICE in mail.text for mail in self.mails(person, subject)}, {True})
 
-        self.go_live(ann, ben)
+        self.go_live(ann, ben, unproved)
         for name, (holder, ticket) in held.items():
             with self.subTest(name):
                 self.assertTrue(holder.pass_of(ticket)["test"])
@@ -59,7 +63,7 @@ class GoingLive(LiveShop):
                                       ticketId=counter["items"][0]["ticketId"]), "410 ticket_void")
         listed = [row for door in (show, free, "standalone")
                   for row in seller.does("GET", f"door/lists/{door}")]
-        self.assertEqual([(row["status"], row["test"]) for row in listed], [("void", True)] * 7)
+        self.assertEqual([(row["status"], row["test"]) for row in listed], [("void", True)] * 8)
         marked = [*seller.does("GET", "seller/orders"), *ann.does("GET", "wallet/bought"),
                   *ben.does("POST", "gifts/preview", **gift),
                   seller.does("POST", "gift-cards/balances", code=card["giftCard"]["code"])]

@@ -171,8 +171,9 @@ std::vector<Order::Event> paid_without_gateway(const UserId& buyer,
                                                const Order::StartPayment& start, TimeMs now) {
   const bool is_at_counter = start.books && start.books->counter;
   const std::string charge{is_at_counter ? Order::counter_charge : Order::no_charge};
-  const PaymentTerms terms =
-      is_at_counter || start.has_parts_prepared ? start.terms : PaymentTerms{};
+  PaymentTerms terms = is_at_counter || start.has_parts_prepared ? start.terms : PaymentTerms{};
+  // A free order needs no terms, but one that was placed in a test shop stays a test.
+  if (books_of(start.terms.mode) != PaymentMode::live) terms.mode = start.terms.mode;
   return {Order::PaymentStarted{buyer, start.payment, {}, now, terms, start.books},
           Order::Paid{buyer, start.payment, charge, now}};
 }
