@@ -135,7 +135,7 @@ test('a reload in the middle of a payment loses nothing and pays once', async ()
   await ada.page.getByText('Your card is being charged').or(ada.page.getByText('It is yours')).first().waitFor();
   await ada.page.getByText('It is yours').waitFor({ timeout: 30_000 });
   const history = await client.send<{ event: string }[]>('GET', `/api/orders/${order.id}/history`);
-  expect(history.map((entry) => entry.event)).toEqual(['placed', 'payment_started', 'paid']);
+  expect(history.map((entry) => entry.event)).toEqual(['placed', 'payment_started', 'intent_changed', 'paid']);
 });
 
 test('a bank that goes silent is asked until it is certain', async () => {
@@ -146,7 +146,7 @@ test('a bank that goes silent is asked until it is certain', async () => {
   await ada.page.getByRole('button', { name: 'Pay $15.00' }).click();
   await ada.page.getByText('It is yours').waitFor({ timeout: 55_000 });
   const history = await client.send<{ event: string }[]>('GET', `/api/orders/${order.id}/history`);
-  expect(history.map((entry) => entry.event)).toEqual(['placed', 'payment_started', 'paid']);
+  expect(history.map((entry) => entry.event)).toEqual(['placed', 'payment_started', 'intent_changed', 'paid']);
 });
 
 test('a clock that is wrong by hours counts down right', async () => {
