@@ -100,7 +100,7 @@ class OneNode(ErasureCase):
     def test_the_operator_is_told_of_a_ticket_that_returns_to_a_closed_account(self):
         self.start({"payments.connect": "true"})
         ann, ben, seller = (self.sign_up(f"{name}@example.com") for name in ("ann", "ben", "sam"))
-        for payee in (ann, seller):
+        for payee in map(self.confirm, (ann, seller)):
             self.node.post("/api/seller/onboarding",
                            {"returnUrl": f"http://127.0.0.1:{self.node.port}/sales"},
                            payee.session)

@@ -70,7 +70,7 @@ class Mails(ShopCase):
     def test_sale_transfer_and_refund_each_mail_once(self):
         self.start()
         seller, buyer = self.people()
-        friend = self.sign_up("zoë@example.com")
+        friend = self.confirm(self.sign_up("zoë@example.com"))
         ticket = self.offer(seller)
         order = self.buy(buyer, ticketId=ticket)
         [confirmation] = self.mails(buyer, "Your ticket: Jazz")

@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 
 from drawing import hall, row
-from person import SHOW, floor, places
+from person import SHOW, floor, outcome, places
 from png import png
 from program import eventually
 from shared_shop import SharedShop
@@ -29,7 +29,10 @@ SEATS = b"row,seat,category\nA,1,Stalls\nA,2,Stalls\n"
 SEATED = [{"name": "Stalls", "price": 20}]
 SEASON = {"title": "Hamlet", "venue": "Hall", "timeZone": "UTC", "dates": ["2037-06-14T19:30"],
           "categories": SEATED}
-# These need a shop without direct payouts.
+# These grant access or redirect money, so they are refused to every API key.
+FOR_PEOPLE = {"startOnboarding", "createDashboardLink", "createStaffLink", "setBankAccount",
+              "removeBankAccount", "setInvoiceDetails"}
+# These need a shop without payouts.
 BASKET_OPERATIONS = {
     "quoteBasket", "payBasket", "refundBasket", "returnTickets", "listSeasons", "saveSeason",
     "deleteSeason", "renewSeason", "getSeason", "orderSeason", "getGiftCardSettings",
@@ -66,7 +69,9 @@ class TeamShop(SharedShop):
                     self.assertIn(self.send(person, request).status, (401, 404), name)
                 for role, person in insiders:
                     answer = self.send(person, make() if role in allowed else request)
-                    if role in allowed and operation == "createDashboardLink":
+                    if operation in FOR_PEOPLE and "Cookie" not in person.headers:
+                        self.assertEqual(outcome(answer), "403 recent_sign_in_required", role)
+                    elif role in allowed and operation == "createDashboardLink":
                         self.assertIn("has no dashboard", answer.text)  # the sandbox's answer
                     elif role in allowed:
                         self.assertLess(answer.status, 300, f"{role}: {answer.text}")
@@ -339,7 +344,8 @@ class BasketRoles(TeamShop):
                              token="tok_visa")["orderId"]
 
     def test_members_and_keys_can_do_what_their_role_allows_and_nobody_else_can(self):
-        seller, season_order = self.seller_path, {"payment": "basket"} | places(self.shows[0])
+        seller = self.seller_path
+        season_order = {"payment": "basket", "items": places(self.shows[0])["items"]}
         table = {
             "quoteBasket": (COUNTER, fixed("POST", "baskets/quotes", self.counter_basket())),
             "payBasket": (COUNTER, lambda: ("POST", "baskets", self.counter_basket())),

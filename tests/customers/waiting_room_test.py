@@ -12,7 +12,8 @@ class WaitingRoom(ShopCase):
     def open_room(self, visitors, **fields):
         self.show = self.publish(self.sign_up("seller@example.com"), waitingRoom=1, **fields)
         self.one_ticket = {"showId": self.show, "items": [{"category": "Floor", "quantity": 1}]}
-        return [self.sign_up(f"visitor{number}@example.com") for number in range(visitors)]
+        return [self.confirm(self.sign_up(f"visitor{number}@example.com"))
+                for number in range(visitors)]
 
     def visit(self, user, method="POST"):
         """Repeats after 503 and keeps the token, as a client would."""

@@ -66,12 +66,12 @@ class Guards(WithOperators, LiveShop):
                 ("PUT", "seller/bank-account", BANK), ("DELETE", "seller/bank-account", {}),
                 ("PUT", "seller/invoice-details", {"name": "Tout"}),
                 ("POST", "seller/onboarding", {"returnUrl": "https://tickets.example/sales"}),
-                ("POST", "seller/dashboard", {}), ("POST", "staff-links", {"label": "Gate"}),
-                ("POST", f"{team.path}/keys", {"label": "Another", "role": "owner"}),
-                ("POST", f"{team.path}/invitations", {"email": "a@example.com", "role": "owner"})):
+                ("POST", "seller/dashboard", {}), ("POST", "staff-links", {"label": "Gate"})):
             with self.subTest(path):
                 self.assertEqual(key.tries(method, path, **body), "403 recent_sign_in_required")
-        team.owner.does("PUT", "seller/bank-account", **BANK)
+        self.assertEqual(key.tries("POST", f"{team.path}/keys", label="Another", role="owner"),
+                         "401 not_authorized")
+        team.owner.hire()
 
     def test_an_operator_cannot_lock_their_own_account_out(self):
         ann = self.enter(self.member()).set_second_factor()

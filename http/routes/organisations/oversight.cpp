@@ -234,10 +234,12 @@ RouteTask<> record(const Write& write, Context& context, const Request& request,
 
 // A session is checked against its account, so that one which has just ended on another node grants
 // nothing. An API key is nobody's sign-in, and lies in other programs' files.
-RouteTask<> require_fresh_session(Context& context, const Request& request) {
-  if (is_api_key(bearer_token(request).value_or("")))
+RouteTask<> require_fresh_session(Context& context, const Request& request, Owner owner) {
+  if (owner == Owner::header && is_api_key(bearer_token(request).value_or(""))) {
+    co_await seller_for(context, request, Action::view_draft);  // 401 for a key that is not valid
     co_return tl::unexpected{error_response(403, code::recent_sign_in_required,
                                             phrase("An API key cannot do this. Sign in instead"))};
+  }
   co_await own_account(context, request);
   co_await require_recent_sign_in(context, request, context.options.recent_sign_in_ms);
   co_return {};
@@ -256,7 +258,7 @@ bool is_preview(const Request& request) {
 
 Reply serve_overseen(const Write& write, const Route& route, Context& context,
                      const Request& request) {
-  if (write.needs_recent_sign_in) co_await require_fresh_session(context, request);
+  if (write.needs_recent_sign_in) co_await require_fresh_session(context, request, write.owner);
   Response response = co_await route(context, request);
   if (response.status / 100 != 2 || is_preview(request) ||
       is_operator(context.options.auth, request))
