@@ -64,7 +64,9 @@ TEST_CASE("an order expires at its deadline and not a millisecond before") {
 }
 
 TEST_CASE("O2: an order does not expire while a charge is in flight") {
-  order_awaiting.when(Order::Remind{ReminderName::expire}, deadline + 1).then_nothing();
+  order_awaiting.when(Order::Remind{ReminderName::expire}, deadline + 1)
+      .then({})
+      .then_effects({call_for(order_awaiting, 1, GatewayEndpoint::charges)});
 }
 
 TEST_CASE("O1: an order that has ended does not expire") {

@@ -60,7 +60,7 @@ class Clerk {
     if (stands_ == "paying") return {"payment_in_flight"};
     if (now >= walk_deadline) return {"order_expired"};
     if (attempts_.size() == 20) return {"too_many_payments"};
-    return {"ok", 1, 1};
+    return {"ok", 1, 0};  // without terms it is a stored charge, which only reminders follow
   }
   Answer expect(const Order::SettlePayment& c, TimeMs now) const {
     const auto attempt = attempts_.find(c.payment);
@@ -74,7 +74,7 @@ class Clerk {
     if (attempt->second == "doubt" && !took_money) return {"ok", 1, 0};
     const bool let_go = attempt->second == "no" || attempt->second == "doubt";
     const std::size_t owed = took_money && let_go ? 1 : 0;
-    return {"ok", owed, owed};
+    return {"ok", owed, 0};
   }
   Answer expect(const Order::SettleByOperator& c, TimeMs now) const {
     const auto attempt = attempts_.find(c.payment);
@@ -86,8 +86,8 @@ class Clerk {
     if (const auto known = charges_.find(c.payment); took && known != charges_.end())
       return {known->second == c.charge ? "ok" : "payment_settled"};
     if (word == "asked" && took) return {"ok", 2, 1};
-    if (word == "asked" && took_not) return {"ok", 1 + ends, 1 + ends};
-    if ((word == "no" || word == "doubt") && took) return {"ok", 2, 1};
+    if (word == "asked" && took_not) return {"ok", 1 + ends, ends};
+    if ((word == "no" || word == "doubt") && took) return {"ok", 2, 0};
     if ((word == "no" || word == "doubt") && took_not) return {"ok"};
     if ((word == "owed" || word == "hand") && !took && !took_not) return {"ok", 2, 0};
     if (word == "back" && !took && !took_not) return {"ok"};
@@ -97,7 +97,7 @@ class Clerk {
     const auto attempt = attempts_.find(c.payment);
     const bool waits = attempt != attempts_.end() && attempt->second == "asked";
     const bool ends = waits && (c.at_once || now >= walk_deadline);
-    return {"ok", ends ? 1U : 0U, ends ? 2U : 0U};
+    return {"ok", ends ? 1U : 0U, ends ? 1U : 0U};
   }
   Answer expect(const Order::SettleRefund& c, TimeMs) const {
     const auto attempt = attempts_.find(c.payment);
@@ -114,14 +114,11 @@ class Clerk {
   }
   Answer expect(const Order::Remind& c, TimeMs now) const {
     const bool over = stands_ == "paid" || stands_ == "off";
-    if (c.name == ReminderName::expire) {
-      const std::size_t ends = stands_ == "open" && now >= walk_deadline ? 1 : 0;
-      return {"ok", ends, ends};
-    }
-    if (c.name == ReminderName::settle) return {"ok", 0, stands_ == "paying" ? 1U : 0U};
     if (c.name == ReminderName::tell_ticket) return {"ok", 0, over ? 1U : 0U};
-    if (c.name == ReminderName::look_up) return {"ok", 0, count("doubt")};
-    return {"ok", 0, count("owed")};
+    const bool expires =
+        c.name == ReminderName::expire && stands_ == "open" && now >= walk_deadline;
+    const std::size_t ends = expires ? 1 : 0;
+    return {"ok", ends, ends + count("asked") + count("doubt") + count("owed")};
   }
 
   // ---- what an event may and does change
