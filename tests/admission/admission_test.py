@@ -10,6 +10,7 @@ from pathlib import Path
 
 from person import Person, outcome
 from program import OPERATOR, SMALL, TIMEOUT_S, Program, eventually
+from shared_shop import SharedShop
 
 SETTINGS = SMALL
 
@@ -28,15 +29,11 @@ def event_stream(node, query=""):
         yield lambda text: next(line for line in lines if text in line)
 
 
-class OneShop(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        program = program_in(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.addClassCleanup(program.run, "verify", "data")
-        cls.node = cls.enterClassContext(program.serve("data", SETTINGS))
+class OneShop(SharedShop):
+    sends_mail = True
 
     def setUp(self):
-        self.seller, self.ann, self.ben = (Person(self.node) for _ in range(3))
+        super().setUp()
         self.ticket = self.ann.buy(self.seller.sell())
         self.path = f"tickets/{self.ticket['id']}"
         self.order = f"orders/{self.ticket['orderId']}"

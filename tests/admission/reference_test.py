@@ -6,6 +6,8 @@ from shared_shop import SharedShop
 
 
 class Reference(SharedShop):
+    sends_mail = True
+
     def setUp(self):
         super().setUp()
         self.show = self.seller.publish()

@@ -98,6 +98,8 @@ class Withdrawal(ResaleCase):
 
 
 class LimitPerBuyer(ResaleCase):
+    sends_mail = True
+
     def test_a_buyer_at_the_limit_gets_no_resale_by_any_way_of_ordering(self):
         self.ben.book(self.show, 2)
         for body in ({"ticketId": self.id}, {"ticketIds": [self.id]},

@@ -11,7 +11,7 @@ class FailedMail(SharedShop):
     def setUp(self):
         self.mail_server.unknown_prefix = "unknown"
         super().setUp()
-        self.lost = self.person(name="unknown")
+        self.lost = self.person(name="unknown", confirmed=False)
 
     def failed(self, person=None):
         self.mails(self.lost, "")

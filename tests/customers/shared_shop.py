@@ -50,9 +50,9 @@ class SharedShop(unittest.TestCase):
         self.seller, self.ann, self.ben = (self.person() for _ in range(3))
         self.operator, self.visitor = self.person(OPERATOR), self.person({})
 
-    def person(self, headers=None, **more):
+    def person(self, headers=None, confirmed=True, **more):
         self.people.append(person := Person(self.node, headers, **more))
-        if headers is None and self.sends_mail and self.confirms_people:
+        if headers is None and confirmed and self.sends_mail and self.confirms_people:
             self.confirm(person)
         return person
 

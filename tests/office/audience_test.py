@@ -7,6 +7,7 @@ from mail_server import text_in
 from office_shop import OfficeShop, picked
 from program import eventually
 
+TEST_NOTICE = "This is a test. It is not valid once the shop takes real money. "
 MESSAGE = {"subject": "Parking", "text": "The car park is <closed>.\nCome by tram."}
 
 
@@ -91,7 +92,7 @@ class Audience(OfficeShop):
         for holder in (self.ann, self.ben, guest):
             mail = self.only_mail(holder, "Parking")
             self.assertEqual([mail.subject, mail.text.split()],
-                             [preview["subject"], preview["text"].split()])
+                             [preview["subject"], (TEST_NOTICE + preview["text"]).split()])
         self.assertEqual(self.mails(gone, "Parking"), [])
 
     def test_messages_have_a_quota(self):

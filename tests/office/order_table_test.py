@@ -92,11 +92,12 @@ class OrderTable(OfficeShop):
     def test_a_bad_filter_is_refused_at_its_field(self):
         cases = {"showId=7": "showId", "standing=unpaid": "standing", "channel=cash": "channel",
                  "from=tomorrow": "from", "to=2027-02-30": "to", "timeZone=Mars": "timeZone",
-                 f"from={TODAY}&to={TODAY - DAY}": "to",
-                 f"organisationId={self.ben.id}": "organisationId"}
+                 f"from={TODAY}&to={TODAY - DAY}": "to"}
         for query, field in cases.items():
             self.assert_refused(self.seller.call("GET", f"seller/orders?{query}"),
                                 "invalid_parameter", field)
+        self.assert_refused(self.seller.call("GET", f"seller/orders?organisationId={self.ben.id}"),
+                            "unknown_parameter", "organisationId")
 
     def test_a_cursor_holds_only_for_its_filters(self):
         show = self.seller.publish()

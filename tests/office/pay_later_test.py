@@ -36,10 +36,6 @@ class PayLater(OfficeShop):
         [month] = self.seller.does("GET", "seller/books")["test"]
         return picked(month, "income", "tax", "openInvoices")
 
-    def confirmed(self, person):
-        person.does("POST", "users/confirmation/complete", token=self.link_token(person, "Confirm"))
-        return person
-
     def test_a_school_gets_an_invoice_and_its_codes_only_after_its_transfer(self):
         order = self.reserve(60, invoice=True, email=self.ann.email, **SCHOOL)
         [invoice] = self.documents(order, 1)
@@ -148,13 +144,13 @@ class PayLater(OfficeShop):
         def tries(person, quantity, show=self.show):
             return person.tries("POST", "orders", **places(show, quantity), payLater=True)
 
-        self.assertEqual(tries(self.ann, 1), "403 account_required")
-        self.assertEqual(tries(self.confirmed(self.ann), 1, self.seller.publish()),
+        self.assertEqual(tries(self.person(confirmed=False), 1), "403 account_required")
+        self.assertEqual(tries(self.ann, 1, self.seller.publish()),
                          "409 not_payable_later")
         self.reserve(10)
         self.assertEqual(tries(self.ann, 2), "201")
         self.restart()
-        self.assertEqual(tries(self.confirmed(self.ben), 2), "409 not_payable_later")
+        self.assertEqual(tries(self.ben, 2), "409 not_payable_later")
         [order] = self.ann.does("GET", "orders")
         self.assertGreater(order["expiresInMs"], 6 * 86_400_000)
         self.assertEqual(self.ann.call("POST", f"orders/{order['id']}/receipts",

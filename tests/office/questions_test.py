@@ -17,6 +17,7 @@ ANSWERS = {"answers": {"note": "=1+1", "news": True},
 
 
 class Questions(OfficeShop):
+    sends_mail = True
     settings = OfficeShop.settings | {"orders.answers_kept": "1h"}
 
     def setUp(self):

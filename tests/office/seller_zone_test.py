@@ -75,7 +75,7 @@ class Reports(NewYearsEve):
         self.seller.does("PUT", "seller/invoice-details", timeZone="")
         self.check_reports("2035-12-31", ZONE)
 
-        for is_venue, sums in (True, [-200, -14]), (False, [0, -214]):
+        for is_venue, sums in ("true", [-200, -14]), ("false", [0, -214]):
             self.restart({"accounts.single_venue": is_venue})
             eventually("the ledger's first round",
                        lambda: "\nusher_ledger_rounds_total 1" in

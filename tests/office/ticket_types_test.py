@@ -15,6 +15,8 @@ def in_hours(hours):
 
 
 class TicketTypes(OfficeShop):
+    sends_mail = True
+
     def show(self, starts=1, ends=4, **rule):
         return self.seller.publish(timeZone="UTC", startsAt=in_hours(starts), endsAt=in_hours(ends),
                                    saleClosesAt=in_hours(ends), categories=[floor()[0] | rule])

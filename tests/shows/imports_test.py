@@ -342,7 +342,8 @@ class Imports(ShopTest):
         if not sample.exists():
             self.skipTest("the sample is not there")
         plan = json.loads(sample.read_text())
-        self.create(categories=[each | {"price": 10} for each in plan["categories"]])
+        self.create(categories=[{"name": each["name"], "price": 10}
+                                for each in plan["categories"]])
         self.assertEqual(self.upload(plan)["seats"], 1057)
         starts = [seat["seat"] for seat in self.get("/seats") if not seat["nextToPrevious"]]
         self.assertEqual(starts[:5], ["1-1", "1-4", "1-14", "1-24", "2-1"])

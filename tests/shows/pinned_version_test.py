@@ -44,7 +44,7 @@ class PinnedVersion(SharedShop):
         self.block(self.ben)
         self.unblock(self.ben)
         self.person().close_account()
-        self.assertEqual(self.mails(self.person(name="unknown"), ""), [])
+        self.assertEqual(self.mails(self.person(name="unknown", confirmed=False), ""), [])
         self.assertEqual(self.operator.does("GET", "admin/mail/failed"), [])
 
     def refunds_wait_for_resales(self):

@@ -105,12 +105,12 @@ class Guests(GuestShop):
     def test_a_show_can_need_a_confirmed_account(self):
         show = self.seller.publish(needsAccount=True)
         self.seller.does("POST", "codes", code="ONCE", showId=show, percentOff=10, maxUses=1)
+        self.ann = self.person(confirmed=False)
         for buyer in (self.guest, self.ann):
             self.assertEqual(buyer.tries_to_hold(show), "403 account_required")
         self.assertEqual(self.ann.tries("POST", f"shows/{show}/waiting-list"),
                          "403 account_required")
-        self.ann.does("POST", "users/confirmation/complete",
-                      token=self.link_token(self.ann, "Confirm"))
+        self.confirm(self.ann)
         self.assertEqual(self.ann.does("POST", "orders", **places(show), code="ONCE")["total"], 18)
 
     def test_an_order_joins_one_account_and_keeps_its_codes(self):
@@ -165,10 +165,10 @@ class UnpaidLimits(GuestShop):
     def test_a_refusal_names_the_limit_and_only_advice_that_helps(self):
         too_large = "You can hold at most 4 unpaid tickets at a time"
         self.assertEqual(self.refusal(self.guest, 5), too_large)
+        visitor = self.guest.token
         self.guest.hold(self.show, 3)
-        again = self.new_guest()
-        again.email = self.guest.email
-        self.assertEqual(self.refusal(again, 2), too_large)  # anybody can type the address
+        self.guest.use(visitor)
+        self.assertEqual(self.refusal(self.guest, 2), too_large)
         self.assertIn("Guests at your network address", self.refusal(self.new_guest(), 4))
         self.assertEqual(self.refusal(self.new_guest(), 5), too_large)
 
