@@ -284,7 +284,7 @@ describe('refunds and disputes', () => {
     await Purchase.paid(shop, { seller: first.seller, ticketId: first.ticketId });
     for (const event of shop.stripe.ledger.events.toReversed()) expect((await sendWebhook(shop.webhookUrl(), event)).status).toBe(200);
     expect([await first.isForSale(), await first.refunds(), shop.stripe.ledger.kept()]).toEqual([false, ['succeeded'], 2000]);
-    expect(await first.seller.ok('GET', '/api/seller/totals')).toMatchObject({ live: { count: 2, sales: 40, refunds: 20, net: 20 } });
+    expect(await first.seller.ok('GET', '/api/seller/totals')).toMatchObject({ test: { count: 2, sales: 40, refunds: 20, net: 20 } });
   });
 
   test.each(['sent', 'off'] as const)('a refund that is made but answered with 500 is booked once (webhooks %s)', async (webhooks) => {

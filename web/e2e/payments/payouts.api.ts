@@ -23,7 +23,7 @@ test('a transfer is made once, whether its reply is malformed, a stored 500 or a
 
   stripe.failOnce(transfer, (execute) => ({ status: 200, body: execute().body.replace('"amount":19000', '"amount":1') }));
   expect(await sellAndRun(2)).toBe(503);
-  expect([(await balanceOf(seller)).live.paid, await shop.metric('usher_gateway_anomalies_total')]).toEqual([0, 1]);
+  expect([(await balanceOf(seller)).test.paid, await shop.metric('usher_gateway_anomalies_total')]).toEqual([0, 1]);
   expect(await afterPayouts()).toEqual([-20000, 0, 19000, 1000]);
 
   stripe.storeError(transfer, 'executed');
@@ -39,7 +39,7 @@ test('a transfer is made once, whether its reply is malformed, a stored 500 or a
 
   stripe.ledger.balance.payOut(stripe.ledger.balance.available + 1000);
   expect(await sellAndRun()).toBe(204);
-  expect(await balanceOf(seller)).toMatchObject({ live: { due: 95 }, refusal: { reason: expect.stringContaining('too low') as string } });
+  expect(await balanceOf(seller)).toMatchObject({ test: { due: 95 }, refusal: { reason: expect.stringContaining('too low') as string } });
   stripe.ledger.balance.topUp(1000);
   await expect.poll(afterPayouts).toEqual([-50000, 0, 47500, 2500]);
 
@@ -87,9 +87,9 @@ test('with another settlement currency, held payouts are converted, and reversed
   const { refund } = await buy(first);
   await release();
   await runPayouts();
-  expect([seller.account.balance, (await balanceOf(seller)).live]).toMatchObject([7600, { due: 0, paid: 95 }]);
+  expect([seller.account.balance, (await balanceOf(seller)).test]).toMatchObject([7600, { due: 0, paid: 95 }]);
   expect((await refund(seller.caller, { amount: 20 })).body.status).toBe('succeeded');
-  expect([seller.account.balance, (await balanceOf(seller)).live]).toMatchObject([6080, { due: 0, paid: 76, debt: 0 }]);
+  expect([seller.account.balance, (await balanceOf(seller)).test]).toMatchObject([6080, { due: 0, paid: 76, debt: 0 }]);
   await expectReconciled(shop);
 });
 
@@ -115,7 +115,7 @@ test('reconciliation finds a cent that moved differently, records a reversal by 
 
   ledger.reverse([...ledger.transfers.values()][0] as Transfer, { amount: 1000 });
   expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* \(repaired\)\n.*: 1 difference/);
-  expect(await balanceOf(seller)).toMatchObject({ live: { due: 10, paid: 85 } });
+  expect(await balanceOf(seller)).toMatchObject({ test: { due: 10, paid: 85 } });
 
   shop.stripe.faults.set('GET /v1/balance_transactions', () => errorReply(403, 'invalid_request_error'));
   expect(await shop.reconcile()).toMatchObject({ exitCode: 0, progress: expect.stringContaining('Balances were not compared') as string });

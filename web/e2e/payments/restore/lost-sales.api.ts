@@ -10,7 +10,7 @@ import { isWaiting, recover, settleReturned } from './recovery';
 test('a lost payment is refunded although its seller has withdrawn it, and becomes the seller’s debt', async () => {
   const shop = await openShop({ settings: with_payouts });
   const { seller, account } = await onboardedSeller(shop);
-  const debt = async () => (await seller.ok<SellerBalance>('GET', '/api/seller/balance')).live.debt;
+  const debt = async () => (await seller.ok<SellerBalance>('GET', '/api/seller/balance')).test.debt;
   const restore = await shop.backUp();
   const lost = await Purchase.paid(shop, { seller });
   await lost.payOut();

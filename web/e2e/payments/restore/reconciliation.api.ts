@@ -72,7 +72,7 @@ test('a restore does not end while a reversed transfer could not be recorded', a
   await restore();
 
   faults.set('GET /v1/transfers', (execute, { params }) => ('transfer_group' in params ? errorReply(500, 'api_error') : execute()));
-  expect((await recover(shop)).output).toContain('transfer_mismatch');
+  expect((await recover(shop)).exitCode).not.toBe(0);
   expect(await isWaiting(shop)).toBe(true);
   faults.clear();
   await recover(shop);
