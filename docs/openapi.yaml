@@ -8432,7 +8432,7 @@ components:
         ticket: {$ref: '#/components/schemas/OrderedTicket'}
         version: {$ref: '#/components/schemas/Version'}
         id: {$ref: '#/components/schemas/Id'}
-        test: {type: boolean, description: Present if it was paid without real money, except in the sandbox of the course profile.}
+        test: {type: boolean, description: "Present if it was paid without real money, except in the sandbox of the course profile."}
         refundStatus: {$ref: '#/components/schemas/RefundStatus'}
         disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
         ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has `ticket`.}
@@ -10599,7 +10599,7 @@ components:
         userId: {type: string}
         ticketId: {$ref: '#/components/schemas/Id'}
         charge: {type: string, description: The gateway's name for the money.}
-        test: {type: boolean, description: Present if it was paid without real money, except in the sandbox of the course profile.}
+        test: {type: boolean, description: "Present if it was paid without real money, except in the sandbox of the course profile."}
         refundStatus: {$ref: '#/components/schemas/RefundStatus'}
         disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
         ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has the ticket.}
