@@ -6,7 +6,7 @@ import { default_limits } from '../stripe/standIn.ts';
 import { type Caller, Shop } from './shop.ts';
 
 const usage = `npm run bench:payments -- [--buyers 3000] [--nodes 1] [--rate 25] [--latency 300] [--webhooks] [--challenges] [--kill]
-  --rate        Stripe's limit per endpoint and second; the account gets four times as much
+  --rate        Stripe's limit of calls a second with a test key; a payment takes two
   --latency     of each call to the stand-in, in milliseconds
   --webhooks    also deliver payment_intent.succeeded
   --challenges  every card needs 3-D Secure, which its buyer passes after two seconds
@@ -106,17 +106,17 @@ async function measure(shop: Shop): Promise<boolean> {
   const captured = watchCaptures(shop);
   const start = performance.now();
   await Promise.all([...orders.map((order, index) => pay(shop, order, index)), untilAll('captured', () => captured.size), killInTurn(shop, () => captured.size >= buyers)]);
-  await untilAll('complete', async () => (await seller.ok<SellerTotals>('GET', '/api/seller/totals')).live.count);
+  await untilAll('complete', async () => (await seller.ok<SellerTotals>('GET', '/api/seller/totals')).test.count);
 
   const seconds = (some: Held[]): number => (some.reduce((last, { orderId }) => Math.max(last, captured.get(orderId) ?? Infinity), 0) - start) / 1000;
   const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
   const { calls, ledger } = shop.stripe;
   const half = [...captured.values()].slice(buyers >> 1); // after the arrivals
   const throttled = calls.filter(({ status }) => status === 429).length;
-  console.log(`${buyers} buyers, ${nodes} node(s), ${latency_ms} ms a call, ${rate} calls/s per endpoint`);
+  console.log(`${buyers} buyers, ${nodes} node(s), ${latency_ms} ms a call, ${rate} calls/s`);
   console.log(`calls answered 429:  ${percent(throttled / calls.length)} (${throttled} of ${calls.length}; target: under 2%)`);
-  console.log(`allowed rate used:   ${percent(buyers / seconds(orders) / rate)} (target: at least 90%)`);
-  console.log(`  in the last half:  ${percent((half.length - 1) / ((Number(half.at(-1)) - Number(half[0])) / 1000) / rate)}`);
+  console.log(`allowed rate used:   ${percent((2 * buyers) / seconds(orders) / rate)} (target: at least 90%)`);
+  console.log(`  in the last half:  ${percent((2 * (half.length - 1)) / ((Number(half.at(-1)) - Number(half[0])) / 1000) / rate)}`);
   console.log(`first ${first_buyers} buyers:    ${seconds(orders.slice(0, first_buyers)).toFixed(1)} s`);
   console.log(`all buyers:          ${seconds(orders).toFixed(1)} s`);
   const { exitCode, output, progress } = await shop.reconcile();
@@ -134,6 +134,6 @@ const settings = {
   'cluster.spread_leads_at': 0, // every node leads shards, so all of them call Stripe
 };
 // Plain HTTP: the stand-in shares a thread with the buyers, and handshakes would delay both.
-const stripe = { limits: { endpoint: rate, account: 4 * rate }, latency_ms, tls: undefined };
+const stripe = { limits: { endpoint: rate, account: rate }, latency_ms, tls: undefined };
 const shop = await Shop.open({ nodes, settings, webhooks: options.webhooks ? 'sent' : 'off', stripe });
 process.exit((await measure(shop).finally(() => shop.close())) ? 0 : 1);

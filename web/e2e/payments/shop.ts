@@ -124,9 +124,10 @@ export class Shop {
     return this.confirmed(new Caller(this.node().url, { Cookie: `${name}=${value}` }), client.email);
   }
 
-  /** Opens the link in the mail that a sign-up has caused, if the shop has the inbox. */
+  /** Opens the link in the mail that a sign-up has caused, if the shop sends mail. */
   async confirmed(caller: Caller, email: string): Promise<Caller> {
-    const mail = await this.inbox?.take(email, /^Confirm/);
+    const inbox = this.inbox ?? Inbox.at(String(this.options.settings?.['mail.smtp_url']));
+    const mail = await inbox?.take(email, /^Confirm/);
     if (mail) await caller.ok('POST', '/api/users/confirmation/complete', { token: /#token=(\w+)/.exec(mail.text)?.[1] });
     return caller;
   }
@@ -145,7 +146,7 @@ export class Shop {
     const env = {
       STRIPE_KEY: all['payments.gateway'] === 'sandbox' ? undefined : this.stripe.secretKey,
       STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret,
-      USHER_DATA_KEY: production ? 'a data key of the browser tests, long enough' : undefined,
+      USHER_DATA_KEY: production ? 'a data key of the browser tests that is long enough' : undefined,
       ...secrets,
     };
     return node.resume([...profile, ...setFlags(all)], env);

@@ -17,6 +17,7 @@ export interface Mail {
 }
 
 export class Inbox {
+  private static readonly running = new Map<string, Inbox>(); // by port
   private readonly mails: Mail[] = [];
   private readonly server: ChildProcess;
   readonly port: string;
@@ -31,11 +32,17 @@ export class Inbox {
     const lines = createInterface({ input: server.stdout });
     const [port] = (await once(lines, 'line')) as [string];
     const inbox = new Inbox(server, port);
+    Inbox.running.set(port, inbox);
     lines.on('line', (line) => {
       const mail = JSON.parse(line) as Record<keyof Mail, string>;
       inbox.mails.push({ ...mail, pdf: Buffer.from(mail.pdf, 'hex') });
     });
     return inbox;
+  }
+
+  /** The inbox that a `mail.smtp_url` names. */
+  static at(url: string): Inbox | undefined {
+    return Inbox.running.get(url.split(':').at(-1) ?? '');
   }
 
   /** Arguments for `usher serve`. */
@@ -63,6 +70,7 @@ export class Inbox {
   }
 
   stop(): void {
+    Inbox.running.delete(this.port);
     this.server.kill();
   }
 }

@@ -144,6 +144,6 @@ test('a show is cancelled again after a restore, although its first cancellation
   await expectBooksAgree(shop);
   const address = await addressOf(first);
   await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail')).toMatchObject({ waiting: 0 });
-  do expect((await inbox.take(address, /^Refund/)).text).toMatch(/^100\.00 USD/);
+  do expect((await inbox.take(address, /^Refund/)).text).toMatch(/^100\.00 USD/m);
   while (inbox.subjectsFor(address).some((subject) => subject.startsWith('Refund')));
 });

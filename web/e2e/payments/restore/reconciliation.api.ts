@@ -4,7 +4,7 @@ import { find, type Intent, type Transfer } from '../../stripe/objects';
 import { errorReply } from '../../stripe/standIn';
 import { addressOf, openInbox } from '../inbox';
 import { expectBooksAgree, Parties, with_payouts } from '../parties';
-import { openShop, Purchase } from '../scene';
+import { approve, openShop, Purchase } from '../scene';
 import type { Shop } from '../shop';
 import { isWaiting, recover } from './recovery';
 
@@ -157,11 +157,13 @@ test('the payments of another shop, or of a copy that is still selling, are not 
 
 test('real money is refunded only once the original shop is said to be stopped, and a lost buyer is told', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: mail });
-  const adopted = await Purchase.ordered(shop);
+  const shop = await openShop({ production: true, settings: mail });
+  const seller = await shop.person();
+  await approve(shop, seller);
+  const adopted = await Purchase.ordered(shop, { seller });
   const restore = await shop.backUp();
   await adopted.pay();
-  const lost = await Purchase.paid(shop);
+  const lost = await Purchase.paid(shop, { seller });
   const address = await addressOf({ caller: lost.buyer });
   await restore();
   const before = writes(shop);
