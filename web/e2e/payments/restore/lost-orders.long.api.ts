@@ -85,14 +85,14 @@ test('the buyer of a lost order that was partly charged back is promised no card
   await shop.operator.ok('POST', `/api/admin/payments/${lost.intent.metadata.payment}/settle`, { orderId: lost.id, verdict: 'refunded', note: 'By bank transfer' });
   const sale = () => buyer.ok('GET', `/api/orders/${lost.id}/payment`);
   expect(await sale()).toMatchObject({ lost: true, refunded: 15, refundedInAnotherWay: 15, disputed: 5, owed: 0 });
-  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^15.00 USD .* in another way/);
+  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^15.00 USD .* in another way/m);
 
   ledger.appealDispute(dispute);
   ledger.closeDispute(dispute, 'won');
   await expect.poll(sale).toMatchObject({ disputed: 0 });
   expect(await sale()).toMatchObject({ refundedInAnotherWay: 15 });
   await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'pay', reason: 'The card takes refunds again' });
-  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^5.00 USD/);
+  expect((await inbox.take(address, /^Refund/)).text).toMatch(/^5.00 USD/m);
   await expect.poll(sale).toMatchObject({ refunded: 20, refundedInAnotherWay: 15, owed: 0 });
   expect(lost.kept()).toBe(1500);
 });

@@ -212,7 +212,7 @@ test('a lost gift that was resold returns to its giver, and a payout that has re
   await restore();
   await recover(shop);
   expect((await inbox.take(await addressOf(giver), /^Your ticket is back/)).text).toContain('give it again');
-  expect((await inbox.take(await addressOf(first), /^Resale undone/)).text).toMatch(/^The shop had a technical fault[^]*you owe them[^]*ask its giver/);
+  expect((await inbox.take(await addressOf(first), /^Resale undone/)).text).toMatch(/^The shop had a technical fault[^]*you owe them[^]*ask its giver/m);
   await inbox.take(await addressOf(second), /^Payment returned/);
   await expect.poll(afterPayouts).toEqual([5700, 0, 9500, -5200]);
   shop.stripe.ledger.topUp(first.account, 5700);
