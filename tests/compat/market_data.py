@@ -2,6 +2,7 @@
 
 An order called NAME defines $order_NAME and $ticket_NAME, and $code_NAME once it is paid.
 """
+import re
 from typing import Any
 
 from market import Client
@@ -44,6 +45,20 @@ class MarketData(Client):
     def sign_up(self, user: str) -> None:
         answer = self.node.post("/api/users/signup", address(user) | {"password": self.password})
         self.names[f"user_{user}"], self.callers[user] = answer.json["id"], answer.session
+
+    def prove(self, user: str) -> None:
+        self.do(user, "POST /users/link", address(user))
+        [mail] = eventually("the link", lambda: [
+            mail for mail in self.sent_mail(self.folder)
+            if mail["To"].startswith(f"{user}@") and "sign-in link" in mail["Subject"]])
+        token = re.findall(r"#token=(\w+)", mail["text"])[0]
+        self.renew_session(user, "POST /users/link/complete", {"token": token})
+
+    def renew_session(self, user: str, request: str, body: Any) -> Any:
+        answer = self.send(user, request, body)
+        assert answer.status < 300, answer.text
+        self.callers[user] = answer.session
+        return answer.json
 
     def listing(self, name: str, who: str = "seller") -> dict[str, str]:
         ticket = self.do(who, "POST /tickets", {"title": name, "price": "19.99"})

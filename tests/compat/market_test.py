@@ -9,8 +9,10 @@ import time
 import unittest
 from pathlib import Path
 
+from changes import Changes, before_confirmation, without_test_notices
 from former import FormerProgram
 from market import SETTINGS, Client, differences, response_of, serve_fixture
+from market_data import MarketData
 from opening import Opening, wait_until_opened
 from program import TIMEOUT_S, Program, eventually
 from traces import files_with
@@ -98,7 +100,8 @@ def up_to_column_test(sales):
 
 class Replaying(unittest.TestCase):
     maxDiff = None
-    has_former_nodes = False  # of release 0.3.0, which still give the wrong results
+    is_mixed = False  # some nodes run the last release, and answer as recorded
+    has_former_nodes = False  # the cluster's version is that of release 0.3.0
 
     def releases(self, name, releases=RELEASES):
         self.assertTrue(releases)
@@ -110,7 +113,7 @@ class Replaying(unittest.TestCase):
             self.recorded = json.loads(gzip.decompress((release / f"{name}.json.gz").read_bytes()))
             self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
             self.program.unpack(release / f"{name}.tar.xz", self.recorded["time"])
-            self.opening = self.recorded_opening()
+            self.opening, self.changes = self.recorded_opening(), Changes(self.recorded)
             yield self.program
 
     def recorded_opening(self):
@@ -154,15 +157,16 @@ class Replaying(unittest.TestCase):
         return right | {"request": request, "response": right["response"] | {"headers": headers}}
 
     def changed(self, node, old):
-        new = response_of(self.client(node).send(*old["request"]))
-        if self.has_former_nodes and not differences(old["response"], new, old["varies"]):
+        new = response_of(self.client(node).send(*self.changes.request(old)))
+        if self.is_mixed and not differences(old["response"], new, old["varies"]):
             return []
         if self.is_0_3:
             if old["request"][1].endswith("/sales.csv") and new["status"] == 200:
                 new |= {"body": up_to_column_test(new["body"])}
             old = self.corrected(old)
+        expected = self.changes.response(old)
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
-                for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
+                for path, (was, now) in differences(expected, new, old["varies"]).items()]
 
     def assert_corrected_mail(self, sent):
         for subject, to, order in [] if self.has_former_nodes else self.late_notices:
@@ -173,17 +177,22 @@ class Replaying(unittest.TestCase):
         expected = [old if self.has_former_nodes and without_tokens([new]) == without_tokens([old])
                     else with_sales_page(with_valid_tickets(with_date_and_venue(old)))
                     for old, new in zip(self.recorded["mail"], sent, strict=True)]
-        self.assertEqual(without_tokens(sent), without_tokens(expected), self.label)
+        self.assert_mail(sent, expected)
+
+    def assert_mail(self, sent, recorded):
+        sent = without_tokens(sent)
+        expected = [old if self.is_mixed and old in sent else before_confirmation(old)
+                    for old in without_tokens(recorded)]
+        self.assertEqual(sent, expected, self.label)
 
     def replay_mail_and_reads(self, nodes, restored=False):
         if not self.has_former_nodes:  # which keep the books closed
             wait_until_opened(nodes[0])
-        sent = self.client(nodes[0]).sent_mail(self.program.folder)
+        sent = without_test_notices(self.client(nodes[0]).sent_mail(self.program.folder))
         if self.is_0_3:
             self.assert_corrected_mail(sent)
         else:
-            self.assertEqual(without_tokens(sent), without_tokens(self.recorded["mail"]),
-                             self.label)
+            self.assert_mail(sent, self.recorded["mail"])
         found = [line for turn, old in enumerate(self.recorded["reads"])
                  if not (restored and "/events" in old["request"][1])  # a restore voids cursors
                  for line in self.changed(nodes[turn % len(nodes)], old)]
@@ -232,6 +241,15 @@ class Replay(Replaying):
     def test_a_shop_with_payouts_behaves_as_recorded(self):
         self.replay_standalone("payouts")
 
+    def test_a_received_ticket_has_its_recorded_code_once_the_address_is_confirmed(self):
+        for program in self.releases("market"):
+            with serve_fixture(program, "market") as [node]:
+                shop = MarketData(node, self.recorded["names"], self.recorded["callers"],
+                                  program.folder)
+                shop.prove("friend")
+                self.assertEqual(shop.do("friend", "GET /tickets/$ticket_given/code")["code"],
+                                 shop.names["code_received"])
+
     def test_a_rewritten_shop_behaves_as_recorded_and_has_nothing_of_a_closed_account(self):
         for program in self.releases("payouts", WITH_UNERASABLE_ACCOUNTS):
             old, new = program.folder / "data", program.folder / "rewritten"
@@ -278,6 +296,8 @@ class Replay(Replaying):
 
 
 class Mixed(Replaying):
+    is_mixed = True
+
     @needs_raft
     @unittest.skipUnless("USHER_FORMER" in os.environ, "USHER_FORMER is not set")
     def test_nodes_of_this_and_the_last_release_answer_each_other(self):

@@ -8,6 +8,7 @@ import unittest
 from pathlib import Path
 from typing import Any, Callable, Iterable
 
+from changes import Changes, without_test_notices
 from market import differences, response_of
 from market_data import MarketData
 from program import TIMEOUT_S, Program
@@ -44,11 +45,15 @@ class RecordedCase(unittest.TestCase):
         folder = cls.enterClassContext(tempfile.TemporaryDirectory())
         cls.program, cls.recorded = unpacked(cls.release, name, folder)
 
+    def assert_mail(self, mails: list[Any]) -> None:
+        self.assertEqual(without_test_notices(self.shop.sent_mail(self.program.folder)), mails)
+
     def assert_reads(self, reads: list[Any]) -> None:
+        changes = Changes(self.recorded)
         for old in reads:
             with self.subTest(old["request"]):
-                new = response_of(self.shop.send(*old["request"]))
-                self.assertEqual(differences(old["response"], new, old["varies"]), {})
+                new = response_of(self.shop.send(*changes.request(old)))
+                self.assertEqual(differences(changes.response(old), new, old["varies"]), {})
 
     def assert_refused(self, code: str, *request: Any) -> None:
         answer = self.shop.send(*request)

@@ -43,6 +43,7 @@ class Stripe:
         self.replies: dict[str, Reply] = {}  # by idempotency key
         self.lock = threading.RLock()
         self.is_live = False
+        self.is_down = False
         # Until this is set, a search finds only the payments in `found`, only the charges in
         # `refund_status` are refunded, and the card `unanswered` gets no reply.
         self.is_decisive = False
@@ -82,6 +83,8 @@ class Stripe:
                    "latest_charge": charge["id"]}
 
     def get(self, path: str, query: Form) -> Reply:
+        if self.is_down:
+            return UNAVAILABLE
         if path == "/v1/charges/search":
             [payment] = re.findall(r"[0-9a-f]{24}", query["query"])
             is_known = self.is_decisive or payment in self.found
@@ -93,6 +96,8 @@ class Stripe:
         return (200, found) if found else MISSING
 
     def post(self, path: str, form: Form, key: str) -> Reply:
+        if self.is_down:
+            return UNAVAILABLE
         if key in self.replies:
             return self.replies[key]
         reply = self.perform(path.split("/")[2:], form)

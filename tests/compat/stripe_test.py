@@ -57,7 +57,8 @@ class StripeCase(RecordedCase):
 
 class BothShops:
     def test_the_sales_and_the_books_read_as_recorded(self):
-        self.start(is_decisive=False)
+        self.stripe.is_down = True
+        self.start()
         self.assert_reads(self.recorded["reads"])
 
     def test_a_finished_sale_admits_and_is_refunded_once(self):

@@ -18,7 +18,8 @@ class TheatreCase(RecordedCase):
 
     @classmethod
     def connect(cls, node):
-        cls.shop = TheatreData(node, cls.recorded["names"], cls.recorded["callers"])
+        cls.shop = TheatreData(node, cls.recorded["names"], cls.recorded["callers"],
+                               cls.program.folder)
 
     def assert_admitted(self, name):
         self.assert_admits_once(name, "general", "door")
@@ -45,7 +46,7 @@ class Copies(TheatreCase):
         # A reader with a language is no longer told the zone of the venue's own times.
         zone = re.compile(r"^((?:Wann|Einlass|Ende): .*) \(Europe/Berlin\)", re.MULTILINE)
         mails = [mail | {"text": zone.sub(r"\1", mail["text"])} for mail in self.recorded["mail"]]
-        self.assertEqual(self.shop.sent_mail(self.program.folder), mails)
+        self.assert_mail(mails)
         self.assertEqual(self.shop.logo().hex(), self.shop.names["logo"])
         self.assert_reads([old for old in self.recorded["reads"]  # a restore voids cursors
                            if not (restored and "/events" in old["request"][1])])
@@ -113,6 +114,7 @@ class Continued(TheatreCase):
         cls.unpack_theatre()
         cls.addClassCleanup(cls.program.run, "verify", "data")
         cls.connect(*cls.enterClassContext(serve_fixture(cls.program, "theatre")))
+        cls.shop.prove("stranger")  # who accepts an invitation and a gift
 
     def test_members_and_api_keys_keep_their_roles(self):
         sale = ("POST /box-office/sales", places("general") | {"payment": "cash"})

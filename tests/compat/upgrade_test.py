@@ -8,6 +8,7 @@ import unittest
 from pathlib import Path
 
 import surface
+from changes import STRONG_PASSWORD, config_now
 from opening import WITHOUT_LEDGER, Opening, wait_until_opened
 from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
 from record import PASSWORD
@@ -18,6 +19,7 @@ BINARY = Path(os.environ["USHER_BIN"])
 RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
 needs_raft = unittest.skipUnless((BINARY.parent / "libusher_raft.so").exists(), "no Raft core")
 SOURCE = Path(__file__).resolve().parents[2]
+UNSETTLED = "/api/admin/payments/unsettled"
 
 # The settings that 0.6.0 removed, and those whose value in a shipped file it refuses.
 REMOVED = {"accounts.invitation_needs_address", "accounts.refuse_common_passwords",
@@ -28,7 +30,7 @@ REMOVED = {"accounts.invitation_needs_address", "accounts.refuse_common_password
            "tickets.titles", "tickets.transfer_needs_confirmation"}
 RATES = {"rate.signins_per_minute_per_client", "rate.signups_per_minute_per_client"}
 WEAKER = {
-    "production": set(),
+    "production": {"payments.gateway"},  # "stripe" in 0.1.0 and 0.2.0
     "usher": RATES | {
         "accounts.password_length_max", "accounts.password_length_min", "accounts.recent_sign_in",
         "accounts.scrypt_n", "accounts.unapproved_bytes_max", "accounts.unapproved_invitations_max",
@@ -61,9 +63,11 @@ class ReleaseCase(unittest.TestCase):
     def setUp(self):
         self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
         self.stripe = self.enterContext(serve_stripe())
+        self.stripe.is_down = True  # so that unfinished payments stay as they were recorded
         self.settings = SMALL | self.stripe.settings
 
     def unpack(self, name):
+        self.name = name
         self.recorded = json.loads((self.release / f"{name}.json").read_text())
         self.user, self.orders = self.recorded["user"], self.recorded["orders"]
         self.program.unpack(self.release / f"{name}.tar.xz", self.recorded["time"])
@@ -80,19 +84,54 @@ class ReleaseCase(unittest.TestCase):
 
     def replay(self, node, restored=False):
         wait_until_opened(node)
+        closed = self.recorded["payments"].get("refund_due") if self.refunds_by_itself else None
+        if closed:
+            eventually("the refund", lambda: closed not in node.get(UNSETTLED, OPERATOR).text)
         for old in self.recorded["exchanges"]:
             with self.subTest(path=old["path"], body=old["body"]):
                 new = node.call(old["method"], old["path"], old["body"], self.user | old["headers"])
                 if restored and "after=" in old["path"] and new.status == 410:
                     continue  # a restore invalidates cursors
+                if self.cannot_be_charged(old):
+                    self.assertEqual(new.json["errors"][0]["code"], "invalid_price")
+                    continue
                 self.assertEqual(new.status, old["status"], new.text)
                 expected = old["answer"]
                 # A repeated write shows the order as it was placed.
                 if old["method"] == "GET" and self.release.name in WITHOUT_LEDGER:
                     expected = self.opening().applied_to(old["path"], expected)
-                self.assertEqual(known_fields(new.json, expected), expected)
+                if old["path"] == "/api/config":
+                    expected = config_now(expected)
+                found = new.json
+                if closed:
+                    expected, found = self.with_closed_refund(old, expected, found)
+                self.assertEqual(known_fields(found, expected), expected)
+
+    @property
+    def refunds_by_itself(self):
+        """Release 0.2.0 stored no mode, and its stub gave charges the sandbox's IDs. So the refund
+        that is due counts as a test, which is closed without the gateway."""
+        return self.release.name == "0.2.0"
+
+    def with_closed_refund(self, old, expected, found):
+        order = self.orders["refund_due"]
+        if old["path"] == UNSETTLED:
+            return [row for row in expected if row["orderId"] != order], found
+        if old["path"] == "/api/orders":  # the refund is requested, succeeds, and ends the payment
+            return [each | {"version": each["version"] + 3} if each["id"] == order else each
+                    for each in expected], found
+        if old["path"] == f"/api/orders/{order}/history":
+            return old["answer"], found[:len(old["answer"])]
+        return expected, found
+
+    def cannot_be_charged(self, old):
+        """Release 0.1.0 listed fractions of a yen or a krona. Such a request is now refused, also
+        as a repeat, and its listing still reads as recorded."""
+        return (self.release.name == "0.1.0" and self.name in ("jpy", "isk")
+                and old["path"] == "/api/tickets" and old["body"]["price"] == "99.99")
 
     def pay(self, node, order):
+        self.stripe.is_down = False
         body = {"orderId": self.orders[order], "token": "tok_visa"}
         return node.post("/api/payments", body, self.user).json["id"]
 
@@ -134,7 +173,8 @@ class EveryRelease(ReleaseCase):
         self.program.run("verify", "data")
         with self.program.serve("data", self.settings) as node:
             self.replay(node)
-            self.assert_routes(node, [r for r in self.listed("routes.txt") if "cluster" not in r])
+            self.assert_routes(node, [route for route in self.listed("routes.txt")
+                                      if "cluster" not in route and "admin/nodes" not in route])
             self.assert_metrics(node, "metrics.txt")
         self.program.run("verify", "data")
 
@@ -175,16 +215,16 @@ class EveryRelease(ReleaseCase):
         [started] = [event["paymentId"] for old in self.recorded["exchanges"]
                      if old["path"] == f"/api/orders/{self.orders['started']}/history"
                      for event in old["answer"] if event["event"] == "payment_started"]
-        for payment in filter(None, (started, self.recorded["payments"].get("refund_due"))):
+        refund = None if self.refunds_by_itself else self.recorded["payments"].get("refund_due")
+        for payment in filter(None, (started, refund)):
             self.stripe.add_charge(payment, 150_000)
-        self.stripe.is_decisive = True
+        self.stripe.is_down, self.stripe.is_decisive = False, True
         with self.program.serve("data", self.settings) as node:
             self.pay(node, "reserved")
             self.pay(node, "declined")
             path = f"/api/orders/{self.orders['started']}"
             eventually("payment", lambda: node.get(path, self.user).json["status"] == "complete")
-            unsettled = "/api/admin/payments/unsettled"
-            eventually("refund", lambda: "refund_due" not in node.get(unsettled, OPERATOR).text)
+            eventually("refund", lambda: "refund_due" not in node.get(UNSETTLED, OPERATOR).text)
         kept = [each["amount"] - each["amount_refunded"] for each in self.stripe.all("charge")]
         self.assertEqual([amount for amount in kept if amount], [150_000] * 3)
         self.program.run("verify", "data")
@@ -229,14 +269,14 @@ class FirstRelease(ReleaseCase):
 
             for old, new, password in [
                     ("M\u00dcLLER@example.com", "m\u00fcller@example.com", PASSWORD),
-                    ("jose\u0301@example.com", "jos\u00e9@example.com", "newcomer"),
-                    ("anna@xn--bcher-kva.example", "anna@b\u00fccher.example", "newcomer")]:
+                    ("jose\u0301@example.com", "jos\u00e9@example.com", STRONG_PASSWORD),
+                    ("anna@xn--bcher-kva.example", "anna@b\u00fccher.example", STRONG_PASSWORD)]:
                 owner = send("signin", old, PASSWORD, 200)
                 send("signup", old, password, 400)
                 newcomer = send("signup", new, password, 201)
                 self.assertEqual(send("signin", old, PASSWORD, 200), owner)
                 self.assertEqual(send("signin", new, password, 200), newcomer)
-                send("signin", old, "newcomer", 400)
+                send("signin", old, STRONG_PASSWORD, 400)
 
     @needs_raft
     def test_a_node_that_counts_in_yen_cannot_peer_with_one_that_counts_in_hundredths(self):

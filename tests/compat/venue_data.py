@@ -5,7 +5,6 @@ factors, each in a finished and in an open state. Baskets and gift cards are als
 """
 import base64
 import hmac
-import re
 import time
 from typing import Any
 
@@ -61,20 +60,6 @@ class VenueData(MarketData):
         self.extras()
         self.part_payments()
         self.halls()
-
-    def prove(self, user: str) -> None:
-        self.do(user, "POST /users/link", address(user))
-        [mail] = eventually("the link", lambda: [
-            mail for mail in self.sent_mail(self.folder)
-            if mail["To"].startswith(f"{user}@") and "sign-in link" in mail["Subject"]])
-        token = re.findall(r"#token=(\w+)", mail["text"])[0]
-        self.renew_session(user, "POST /users/link/complete", {"token": token})
-
-    def renew_session(self, user: str, request: str, body: Any) -> Any:
-        answer = self.send(user, request, body)
-        assert answer.status < 300, answer.text
-        self.callers[user] = answer.session
-        return answer.json
 
     def settings(self) -> None:
         self.do("seller", "PUT /organisations/$user_seller", {"name": "Town Theatre"})

@@ -35,7 +35,7 @@ class Copies(VenueCase):
         self.program.run("verify", "data")
         with serve_fixture(self.program, "venue") as [node]:
             self.connect(node)
-            self.assertEqual(self.shop.sent_mail(self.program.folder), self.recorded["mail"])
+            self.assert_mail(self.recorded["mail"])
             self.assert_reads(self.recorded["reads"])
         self.program.run("verify", "data")
 
