@@ -7,20 +7,19 @@ import email
 import http.client
 import itertools
 import os
-import shutil
+import re
 import sys
 import threading
 import unittest
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from pathlib import Path
 
 from grown_test import start
 from loopback import BINARY, ROOT, TOKEN, eventually
 from node_process import ROOMY
 from outage_test import Client, shard_of
 from placement_test import SHARDS, PlacementCase, settle
-from recovery_test import metric
 
 sys.path.append(str(ROOT / "tests/compat"))
 
@@ -32,6 +31,13 @@ FORMER_FILES, FORMER_VERSION = ROOT / "tests/compat/releases/0.5.0", 14
 needs_former = unittest.skipUnless(FORMER, "USHER_FORMER is not set")
 BUYERS = 2
 PARTY = 2
+
+
+def has_sent_mail(node):
+    request = urllib.request.Request(f"{node.url}/metrics",
+                                     headers={"Authorization": f"Bearer {TOKEN}"})
+    with urllib.request.urlopen(request, timeout=30) as answer:
+        return re.search(r"^usher_mail_sent_total [1-9]", answer.read().decode(), re.M)
 
 
 class Sale(PlacementCase):
@@ -71,13 +77,13 @@ class Sale(PlacementCase):
             part.get_content_type() == "application/pdf" for part in mail.walk()))
 
     def former_cluster(self, file, gateway):
-        """`gateway` goes into the file. All buyers have one address, so their numbers are larger."""
+        """`gateway` goes into the file. All buyers share one address, so they need ROOMY."""
         nodes = self.prepared(4, replicas=3)
         self.stripe = self.enterContext(serve_stripe())
         self.stripe.is_decisive = True
         for node in nodes:
-            node.config = Path(shutil.copy(FORMER_FILES / file, self.folder / f"{node.number}.toml"))
-            node.config.write_text(node.config.read_text().replace(
+            node.config = self.folder / f"{node.number}.toml"
+            node.config.write_text((FORMER_FILES / file).read_text().replace(
                 '\ngateway = "sandbox"', f'\ngateway = "{gateway}"'))
             node.settings |= ROOMY | {"mail.folder": self.folder / "mail"}
             node.env["USHER_DATA_KEY"] = "the data key of the upgrade during a sale"
@@ -132,7 +138,7 @@ class Sale(PlacementCase):
                     settle(*nodes)
                 eventually(lambda: all(node.status()["version"] > FORMER_VERSION
                                        for node in nodes))
-                eventually(lambda: all(metric(node, "usher_mail_sent_total") for node in nodes))
+                eventually(lambda: all(has_sent_mail(node) for node in nodes))
                 await_orders(SHARDS)
             finally:
                 is_over.set()

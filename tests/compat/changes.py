@@ -39,7 +39,7 @@ def withheld(ticket: dict[str, Any]) -> dict[str, Any]:
     if not ticket.get("received") or "code" not in ticket:
         return ticket
     kept = {name: value for name, value in ticket.items()
-            if name not in ("code", "reference", "resalePaidBy", "resaleLimit")}
+            if name not in ("code", "reference", "received", "resalePaidBy", "resaleLimit")}
     return kept | {"status": "unconfirmed"}
 
 

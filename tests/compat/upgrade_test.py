@@ -102,6 +102,8 @@ class ReleaseCase(unittest.TestCase):
                     expected = self.opening().applied_to(old["path"], expected)
                 if old["path"] == "/api/config":
                     expected = config_now(expected)
+                    if self.release.name == "0.1.0":  # which did not know Stripe's limits
+                        expected |= {"priceMax": 999_999.99}
                 found = new.json
                 if closed:
                     expected, found = self.with_closed_refund(old, expected, found)
@@ -117,7 +119,7 @@ class ReleaseCase(unittest.TestCase):
         order = self.orders["refund_due"]
         if old["path"] == UNSETTLED:
             return [row for row in expected if row["orderId"] != order], found
-        if old["path"] == "/api/orders":  # the refund is requested, succeeds, and ends the payment
+        if (old["method"], old["path"]) == ("GET", "/api/orders"):  # requested, sent and refunded
             return [each | {"version": each["version"] + 3} if each["id"] == order else each
                     for each in expected], found
         if old["path"] == f"/api/orders/{order}/history":
