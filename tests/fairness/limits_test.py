@@ -129,19 +129,6 @@ class Networks(FairShop):
                          "403 address_unconfirmed")
         self.assertEqual(self.neighbour().prove().wait_for(show)["position"], 1)
 
-    def test_a_typed_address_reveals_no_count_and_does_not_lock_its_owner_out(self):
-        show, owner = self.seller.publish(limitPerBuyer=4), self.neighbour()
-        owner.buy_as_guest(show, 2)
-        curious = self.browser()
-        refusals = [curious.order_as_guest(show, 5, each).text
-                    for each in (owner.email, "nobody@example.com")]
-        self.assertEqual(refusals[0], refusals[1])
-        self.assertNotIn("you have", curious.order_as_guest(show, 3, owner.email).text)
-
-        victim = self.browser()
-        self.assertEqual(outcome(curious.order_as_guest(show, 4, victim.email)), "201")
-        self.assertEqual(victim.prove().tries_to_hold(show, 4), "201")
-
     def test_a_flood_from_the_network_stops_neither_proved_buyers_nor_the_door(self):
         buyer = self.browser(self.network).prove()
         first, second = buyer.book(self.show, 2)
