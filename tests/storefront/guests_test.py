@@ -109,7 +109,7 @@ class Guests(GuestShop):
         for buyer in (self.guest, self.ann):
             self.assertEqual(buyer.tries_to_hold(show), "403 account_required")
         self.assertEqual(self.ann.tries("POST", f"shows/{show}/waiting-list"),
-                         "403 account_required")
+                         "403 address_unconfirmed")
         self.confirm(self.ann)
         self.assertEqual(self.ann.does("POST", "orders", **places(show), code="ONCE")["total"], 18)
 
@@ -169,12 +169,12 @@ class UnpaidLimits(GuestShop):
         self.guest.hold(self.show, 3)
         self.guest.use(visitor)
         self.assertEqual(self.refusal(self.guest, 2), too_large)
-        self.assertIn("Guests at your network address", self.refusal(self.new_guest(), 4))
+        self.assertIn("unpaid orders from your network", self.refusal(self.new_guest(), 4))
         self.assertEqual(self.refusal(self.new_guest(), 5), too_large)
 
         self.restart({"orders.unpaid_places_max": "1000000"})
         self.assertEqual(self.refusal(self.new_guest(), 7),
-                         "A guest can order at most 6 tickets. Sign in to order more")
+                         "Confirm your e-mail address to order more than 6 tickets")
 
 
 class NetworkBound(GuestShop):
