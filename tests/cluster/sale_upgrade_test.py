@@ -86,7 +86,6 @@ class Sale(PlacementCase):
             node.config.write_text((FORMER_FILES / file).read_text().replace(
                 '\ngateway = "sandbox"', f'\ngateway = "{gateway}"'))
             node.settings |= ROOMY | {"mail.folder": self.folder / "mail"}
-            node.env["USHER_DATA_KEY"] = "the data key of the upgrade during a sale"
             if gateway != "sandbox":
                 node.env["STRIPE_KEY"] = "sk_test_of_the_upgrade"
                 node.settings |= self.stripe.settings
@@ -99,6 +98,25 @@ class Sale(PlacementCase):
         settle(*nodes)
         self.assertEqual(nodes[0].status()["version"], FORMER_VERSION)
         return nodes
+
+    def upgrade(self, node):
+        """It also gets a data key and an archive, which a live shop did not need before.
+        Returns what a way back needs."""
+        former = node.program, node.config.read_text(), node.settings, node.env
+        upgrade_file(BINARY, node.config)
+        self.assertEqual(node.process.stop(), 0)
+        node.program = BINARY
+        node.settings = node.settings | {"archive.url": f"file://{self.folder}/archive"}
+        node.settings.pop("cluster.version_max", None)
+        node.env = node.env | {"USHER_DATA_KEY": "the data key of the upgrade during a sale"}
+        node.start()
+        return former
+
+    def go_back(self, node, former):
+        self.assertEqual(node.process.stop(), 0)
+        node.program, text, node.settings, node.env = former
+        node.config.write_text(text)
+        node.start()
 
     def approved_seller(self, node):
         seller = Client(node.http).sign_up()
@@ -130,12 +148,15 @@ class Sale(PlacementCase):
             try:
                 for node in nodes:
                     await_orders(SHARDS)
-                    upgrade_file(BINARY, node.config)
-                    self.assertEqual(node.process.stop(), 0)
-                    node.program = BINARY
-                    node.settings.pop("cluster.version_max", None)
-                    node.start()
+                    former = self.upgrade(node)
                     settle(*nodes)
+                    if FORMER and node is nodes[-2]:  # the last chance to go back
+                        await_orders(SHARDS)
+                        self.go_back(node, former)
+                        settle(*nodes)
+                        await_orders(SHARDS)
+                        self.upgrade(node)
+                        settle(*nodes)
                 eventually(lambda: all(node.status()["version"] > FORMER_VERSION
                                        for node in nodes))
                 eventually(lambda: all(has_sent_mail(node) for node in nodes))
