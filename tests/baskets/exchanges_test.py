@@ -241,6 +241,8 @@ class Money(TwoNights):
 
 
 class Rules(TwoNights):
+    sends_mail = True
+
     def test_the_rules_of_the_new_night_hold(self) -> None:
         old = self.guest.buy(self.friday, 2)
         hidden = [{"name": "Floor", "price": 40, "capacity": 5, "hidden": True}]

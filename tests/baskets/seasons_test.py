@@ -274,6 +274,8 @@ class UnpaidLimits(SeasonShop):
 
 
 class Afterwards(SeasonShop):
+    sends_mail = True
+
     def setUp(self) -> None:
         super().setUp()
         self.orders = self.orders_of(self.subscribe(self.buyer, 1))
