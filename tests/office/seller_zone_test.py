@@ -80,7 +80,8 @@ class Reports(NewYearsEve):
             eventually("the ledger's first round",
                        lambda: "\nusher_ledger_rounds_total 1" in
                        self.node.get("/metrics", self.operator.headers).text)
-            self.assertEqual(self.exported("--node", self.node.url), ({"2035-12-31"}, sums))
+            self.assertEqual(self.exported("--node", f"http://127.0.0.1:{self.node.port}"),
+                             ({"2035-12-31"}, sums))
             self.node.process.stop()
             self.assertEqual(self.exported("data"), ({"2035-12-31"}, sums))
         self.assertEqual(self.exported("data", "--venue", "--time-zone", "UTC"),

@@ -9,7 +9,6 @@ const day_s = 86_400;
 
 async function openVenue(): Promise<{ shop: Shop; seller: Caller; ticketId: string }> {
   const shop = await openShop({
-    production: true,
     settings: { 'payments.currency': 'eur' },
     stripe: { funds: 0 },
   });
@@ -21,8 +20,8 @@ async function openVenue(): Promise<{ shop: Shop; seller: Caller; ticketId: stri
 }
 
 async function sumOf(seller: Caller, name: keyof Schemas['BooksMonth']): Promise<number> {
-  const { live } = await seller.ok<Schemas['Books']>('GET', '/api/seller/books');
-  return live.reduce((sum, month) => sum + Math.round(Number(month[name] ?? 0) * 100), 0);
+  const { test: months } = await seller.ok<Schemas['Books']>('GET', '/api/seller/books');
+  return months.reduce((sum, month) => sum + Math.round(Number(month[name] ?? 0) * 100), 0);
 }
 
 test('foreign money and each unknown category have their own lines, and nothing is left out', async () => {
@@ -46,13 +45,13 @@ test('foreign money and each unknown category have their own lines, and nothing 
   await expectReconciled(shop);
 
   const balances = {
-    income: -10_000,
-    expenses: 708,
-    'liabilities:other_services': -6767,
-    'assets:unclassified:risk_reserved_funds': 1000,
-    'assets:unclassified:yet_to_be_invented': -5,
-    'assets:bank': -ledger.balance.sum('payout'),
-    'assets:gateway': 0,
+    'test:income': -10_000,
+    'test:expenses': 708,
+    'test:liabilities:other_services': -6767,
+    'test:assets:unclassified:risk_reserved_funds': 1000,
+    'test:assets:unclassified:yet_to_be_invented': -5,
+    'test:assets:bank': -ledger.balance.sum('payout'),
+    'test:assets:gateway': 0,
   };
   expect(hledgerObjections(await exportJournal(shop.node().url), balances)).toBe('');
   const names = ['gatewayFees', 'foreign', 'unclassified', 'atGateway'] as const;
@@ -94,7 +93,7 @@ test('Stripe’s fees fall on the seller’s day, also after the zone has change
 });
 
 test('no fee is left out after a pause that is longer than the window', async () => {
-  const { shop, seller } = await openVenue();
+  const { shop } = await openVenue();
   const billDaysAgo = (days: number) => {
     shop.stripe.ledger.balance.post('stripe_fee', -100, { id: null, currency: 'eur' }).created -=
       days * day_s;
@@ -104,7 +103,9 @@ test('no fee is left out after a pause that is longer than the window', async ()
   billDaysAgo(10);
   await shop.restart({ settings: { 'payments.reconcile_window': '2d' } });
   await expectReconciled(shop);
-  expect(await sumOf(seller, 'gatewayFees')).toBe(200);
+  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({
+    books: [{ gatewayCosts: 2 }],
+  });
 });
 
 test('a resale leaves the venue no worse off', async () => {
