@@ -73,10 +73,10 @@ class Changes:
 
     def response(self, old: Exchange) -> dict[str, Any]:
         response: dict[str, Any] = old["response"]
-        if self.is_private(old["request"][1]):
+        who, line = old["request"][:2]
+        if self.is_private(line):
             return response | {"headers": JSON | {"Cache-Control": "private, no-cache"}}
-        return response | self.changed_parts(*old["request"][:2], response["status"],
-                                             response["body"])
+        return response | self.changed_parts(who, line, response["status"], response["body"])
 
     @staticmethod
     def changed_parts(who: str, line: str, status: int, body: Any) -> dict[str, Any]:

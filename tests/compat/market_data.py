@@ -174,8 +174,9 @@ class MarketData(Client):
         self.buy("cancelled", places("cancelled"))
 
     def staff(self) -> None:
-        for name, scope in {"staff": {}, "show_staff": {"showId": "$show_seated"},
-                            "revoked": {}}.items():
+        scopes: dict[str, dict[str, str]] = {
+            "staff": {}, "show_staff": {"showId": "$show_seated"}, "revoked": {}}
+        for name, scope in scopes.items():
             link = self.do("seller", "POST /staff-links", {"label": name} | scope)
             self.names[f"link_{name}"] = link["id"]
             self.callers[name] = {"Authorization": f"Bearer {link['token']}"}

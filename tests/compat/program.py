@@ -112,7 +112,8 @@ class Program:
                    "--web", "", *arguments, *set_flags(settings)]
         key = {"STRIPE_KEY": STRIPE_KEY} if "payments.stripe_base_url" in settings else {}
         with tempfile.NamedTemporaryFile() as log, NodeProcess(
-                command, key | self._full_environment(), Path(log.name), cwd=self.folder) as process:
+                command, key | self._full_environment(), Path(log.name),
+                cwd=self.folder) as process:
             yield Node(process)
 
 

@@ -57,8 +57,9 @@ class Stripe:
 
     def add(self, kind: str, **fields: Any) -> Any:
         with self.lock:
-            made = {"id": f"{kind[:2]}_{len(self.objects)}", "object": kind,
-                    "livemode": self.is_live, "created": int(time.time())} | fields
+            made: dict[str, Any] = {
+                "id": f"{kind[:2]}_{len(self.objects)}", "object": kind, "livemode": self.is_live,
+                "created": int(time.time())} | fields
             self.objects[made["id"]] = made
             return made
 

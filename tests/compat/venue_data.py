@@ -12,7 +12,7 @@ from market_data import FLOOR, SEATS, SHOW, MarketData, address, payment, places
 from program import eventually
 
 AUTUMN, SPRING = ("friday", "saturday", "sunday"), ("march", "april")
-RETURNS = {"exchangeHoursBefore": 24, "exchangeFee": 2, "returnHoursBefore": 48}
+RETURNS: dict[str, Any] = {"exchangeHoursBefore": 24, "exchangeFee": 2, "returnHoursBefore": 48}
 EXTRAS = [{"name": "T-shirt", "price": 15, "capacity": 3}, {"name": "Roof fund", "donation": True}]
 QUESTIONS = [{"id": "name", "kind": "name", "text": "Name", "required": True},
              {"id": "meal", "kind": "choice", "text": "Meal", "options": ["Fish", "Lentils"],
