@@ -4,7 +4,7 @@ import { errorReply } from '../../stripe/standIn';
 import { freePort } from '../../support/node';
 import { addressOf, openInbox } from '../inbox';
 import { expectBooksAgree, Parties, with_payouts } from '../parties';
-import { openShop, Purchase } from '../scene';
+import { approve, openShop, Purchase } from '../scene';
 import { isWaiting, recover } from './recovery';
 
 test('a resale’s chargeback is recorded only after the earlier sale’s late win, whatever arrives first', async () => {
@@ -221,8 +221,10 @@ test('a lost gift that was resold returns to its giver, and a payout that has re
 
 test('without payouts the reseller hears of a lost resale', async () => {
   const { inbox, mail } = await openInbox();
-  const shop = await openShop({ settings: mail });
-  const { buyer: reseller, ticketId, id: orderId } = await Purchase.paid(shop);
+  const shop = await openShop({ production: true, settings: mail });
+  const seller = await shop.person();
+  await approve(shop, seller);
+  const { buyer: reseller, ticketId, id: orderId } = await Purchase.paid(shop, { seller });
   const buyer = await shop.person();
   const email = await addressOf({ caller: reseller });
   const restore = await shop.backUp();
