@@ -98,6 +98,7 @@ class NewKey(FairShop):
         self.program.environment["USHER_DATA_KEY"] = "the data key of the fairness tests"
         self.restart()
         ann = self.member().set_second_factor()
+        self.program.run("announce", "data", "--new-key", "JWT_KEY")
         self.program.environment["JWT_KEY"] = "another key, as a recovery makes one"
         self.restart()
         ann.node = without.node = self.node
