@@ -39,7 +39,8 @@ class GoingLive(LiveShop):
         unproved = self.browser().sign_up()
         awaited = unproved.hold(free)
         unproved.prove(password=PASSWORD)
-        held = {"free after a proof": (unproved, unproved.pay(awaited)[0]),
+        [proved] = unproved.does("GET", f"orders/{awaited['id']}/tickets")
+        held = {"free after a proof": (unproved, proved),
                 "paid": (ann, paid), "free": (ann, ann.book(free)[0]),
                 "standalone": (ann, ann.buy(seller.sell())),
                 "transferred": (ben, ann.transfer(given, ben)),
