@@ -35,6 +35,7 @@ class GoingLive(LiveShop):
         ann.resell(offered)
         seller.does("PUT", "seller/gift-cards", onSale=True)
         card = seller.does("POST", f"sellers/{seller.id}/gift-cards", amount=50, payment="cash")
+        card = seller.does("GET", f"orders/{card['orderId']}/payment")
         counter = seller.does("POST", "box-office/sales", payment="cash", **places(show))
         unproved = self.browser().sign_up()
         awaited = unproved.hold(free)
