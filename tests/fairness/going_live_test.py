@@ -58,7 +58,8 @@ class GoingLive(LiveShop):
                 self.assertTrue(holder.pass_of(ticket)["test"])
                 self.assertIn(NOTICE, self.printed(holder, f"tickets/{ticket['id']}/ticket.pdf"))
                 self.assertEqual([seller.scan(ticket),
-                                  seller.tries("POST", "check-ins", ticketId=ticket["id"], late=True),
+                                  seller.tries("POST", "check-ins", ticketId=ticket["id"],
+                                               late=True),
                                   ben.scan(ticket)],
                                  ["410 ticket_void"] * 2 + ["403 wrong_door"])
         self.assertEqual(seller.tries("POST", "check-ins", late=True,
