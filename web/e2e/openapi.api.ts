@@ -111,7 +111,8 @@ test('the responses of guards, conditions, blocks and failed mail are described'
   await seller.ok('DELETE', `/api/orders/${(await order(buyer, showId, 'Balcony')).body.id}/hold`);
   expect(await buyer.call('POST', `/api/shows/${showId}/waiting-list`, {})).toMatchObject({ status: 429, code: 'too_many_holds' });
 
-  const friend = await shop.person();
+  const { name, value } = (await Client.signUp(shop.node().url, newEmail('unconfirmed'))).sessionCookie;
+  const friend = new Caller(shop.node().url, { Cookie: `${name}=${value}` });
   const transfer = async (email = '') => (await buyer.call('POST', `/api/tickets/${ticketId}/transfer`, { email }, { 'Idempotency-Key': 'gift' })).status;
   const { email } = await userOf(friend);
   await expect.poll(() => transfer(email)).toBe(200);
@@ -162,7 +163,7 @@ test('the recorded responses of the releases are described', () => {
   const files = readdirSync(releases, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.json.gz'));
   expect(files).not.toEqual([]);
   const found = files.flatMap((file) => {
-    const { reads, changes } = JSON.parse(gunzipSync(readFileSync(join(releases, file))).toString()) as Record<'reads' | 'changes', Recorded[]>;
+    const { reads, changes = [] } = JSON.parse(gunzipSync(readFileSync(join(releases, file))).toString()) as { reads: Recorded[]; changes?: Recorded[] };
     return [...reads, ...changes].flatMap(({ request: [, line], response: { status, headers, body } }) => {
       const [method = '', path = ''] = line.split(' ');
       return violations({ method, path: `/api${path}`, status, type: headers['Content-Type'], body });
