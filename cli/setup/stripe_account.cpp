@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "actors/market/accounts/password.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
+#include "base/hex.hpp"
 #include "base/host_port.hpp"
 #include "server/stripe_probe.hpp"
 
@@ -65,7 +67,8 @@ tl::expected<std::string, std::string> StripeAccount::register_webhook() {
             {"description", "Usher"}};
   for (std::size_t i = 0; i < events.size(); ++i)
     form.emplace_back("enabled_events[" + std::to_string(i) + ']', events.at(i));
-  const stripe::Exchange made{client_.post("/v1/webhook_endpoints", {}, form)};
+  // libcurl repeats a request whose reused connection breaks, which must not make a second one.
+  const stripe::Exchange made{client_.post("/v1/webhook_endpoints", to_hex(random_salt()), form)};
   if (!made.succeeded()) return failure_of(made);
   std::string secret = stripe::text_at(made.body, "secret");
   if (!secret.starts_with("whsec_") || std::ranges::any_of(secret, [](char c) { return c <= ' '; }))

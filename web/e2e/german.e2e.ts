@@ -62,6 +62,7 @@ test('seats are bought in German, and the door admits in German without a networ
   await sees(staff.page, 'Offline-Liste: 2 verkauft');
   await staff.page.getByLabel('Ticketcode').fill(pass?.code ?? '');
   await press(staff.page, 'Prüfen');
+  await press(staff.page, 'Trotzdem einlassen'); // the show is years away
   await sees(staff.page, 'Offline eingelassen');
   await sees(staff.page, '1 von 2 ist eingelassen');
   await inspect(staff.page, 'german-door');

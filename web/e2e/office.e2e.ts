@@ -96,8 +96,8 @@ test('door staff print the guest list, and find a name without a connection', as
   await staff.goto(`/door?show=${showId}#${token}`);
   await follow(page, 'Guest list');
   await expect
-    .poll(() => page.getByRole('rowheader').allTextContents())
-    .toEqual(['Åsa Berg', 'Zoë Müller']);
+    .poll(() => page.getByRole('rowheader').locator('bdi').allTextContents())
+    .toEqual(['Åsa Berg', 'Test', 'Zoë Müller', 'Test']);
   await inspect(page, 'office-guests');
   await page.emulateMedia({ media: 'print' });
   expect(

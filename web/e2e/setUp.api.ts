@@ -241,9 +241,20 @@ test('after a failure at Stripe, a repeat does the rest', async () => {
   );
 });
 
+test('a lost reply to the registration of the webhook still gives one webhook and its secret', async () => {
+  const { stripe, init, read } = await server();
+  stripe.failOnce('POST /v1/webhook_endpoints', (execute) => (execute(), 'reset'));
+  expect((await init()).status).toBe(0);
+  expect(stripe.ledger.webhookEndpoints.size).toBe(1);
+  expect(read('usher/environment')).toContain(`STRIPE_WEBHOOK_SECRET=${webhook_secret}`);
+});
+
 test('it makes no second webhook for an address, whose events would all be refused', async () => {
   const { stripe, init } = await server();
-  stripe.failOnce('POST /v1/webhook_endpoints', (execute) => (execute(), 'reset'));
+  stripe.failOnce(
+    'POST /v1/webhook_endpoints',
+    (execute) => (execute(), errorReply(500, 'api_error')),
+  );
   await init();
   expect((await init()).text).toContain('Stripe already has one');
   expect((await init({}, { STRIPE_WEBHOOK_SECRET: webhook_secret })).status).toBe(0);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { api_version } from '../stripe/ledger';
 import type { Intent, Refund } from '../stripe/objects';
 import { typeErrors } from '../stripe/parameters';
-import { errorReply, type Reply } from '../stripe/standIn';
+import { errorReply } from '../stripe/standIn';
 import { sendWebhook } from '../stripe/webhooks';
 import { Parties, with_payouts } from './parties';
 import { approve, challenge_card, expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';

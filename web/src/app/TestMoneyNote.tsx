@@ -7,5 +7,9 @@ export function TestMoneyNote(): ReactNode {
   const { gateway, stripePublishableKey } = useConfig();
   if (gateway === 'sandbox') return <p>{t`Sandbox: pretend cards, no real money.`}</p>;
   // A live shop always has a live publishable key.
-  return !stripePublishableKey?.startsWith('pk_live_') && <p>{t`Test mode: test cards, no real money.`}</p>;
+  return (
+    !stripePublishableKey?.startsWith('pk_live_') && (
+      <p>{t`Test mode: test cards, no real money.`}</p>
+    )
+  );
 }

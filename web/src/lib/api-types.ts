@@ -5387,7 +5387,7 @@ export interface components {
             ticket: components["schemas"]["OrderedTicket"];
             version: components["schemas"]["Version"];
             id: components["schemas"]["Id"];
-            /** @description Present if it was paid without real money */
+            /** @description Present if it was paid without real money, except in the sandbox of the course profile. */
             test?: boolean;
             refundStatus?: components["schemas"]["RefundStatus"];
             disputeStatus?: components["schemas"]["DisputeStatus"];
@@ -7883,7 +7883,7 @@ export interface components {
             ticketId: components["schemas"]["Id"];
             /** @description The gateway's name for the money. */
             charge?: string;
-            /** @description Present if it was paid without real money */
+            /** @description Present if it was paid without real money, except in the sandbox of the course profile. */
             test?: boolean;
             refundStatus?: components["schemas"]["RefundStatus"];
             disputeStatus?: components["schemas"]["DisputeStatus"];
