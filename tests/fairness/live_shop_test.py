@@ -2,8 +2,9 @@
 import re
 import shutil
 import unittest
+from datetime import date
 
-from fair_shop import PASSWORD, ROOT, SHOW, Team
+from fair_shop import PASSWORD, ROOT, SHOW, Team, link_of, places
 from live_shop import KEYS, LiveShop
 from node_process import set_flags
 from operators_test import WithOperators
@@ -82,10 +83,81 @@ class Guards(WithOperators, LiveShop):
                                    secondFactor=ann.recovery_codes[0]), "409 account_in_use")
         self.acting(ann).does("GET", "admin/stats")
 
+    def test_a_guests_link_moves_no_order_by_being_opened(self):
+        order, ann = self.browser().buy_as_guest(self.seller.publish()), self.member()
+        ann.does("GET", f"orders/{order['orderId']}", headers=link_of(order))
+        self.assertEqual(ann.order_ids(), [])
+
+    def test_a_staff_link_ends_with_the_role_of_its_maker(self):
+        team = Team(self, self.seller, "The Third Theatre")
+        manager = team.add("manager")
+        gate, _ = manager.hire()
+        gate.does("GET", "door/lists/standalone")
+        team.remove(manager)
+        self.assertEqual(gate.tries("GET", "door/lists/standalone"), "401 not_authorized")
+
+    def test_a_stranger_learns_neither_a_price_nor_what_an_address_holds(self):
+        show, ann = self.seller.publish(limitPerBuyer=1), self.member()
+        [ticket] = ann.book(show)
+        self.assertEqual(self.browser().tries("GET", f"tickets/{ticket['id']}"), "404 not_found")
+        self.assertEqual(self.browser().order_as_guest(show, email=ann.email).status, 201)
+
+    def test_answers_stay_behind_when_a_ticket_is_transferred(self):
+        show = self.seller.publish(questions=[{"id": "diet", "text": "Diet", "perTicket": True}])
+        ann, names = self.member(), f"door/lists/{show}/names"
+        [ticket] = ann.pay(ann.does("POST", "orders", **places(show),
+                                    ticketAnswers=[{"diet": "nut allergy"}]))
+        self.assertIn("nut allergy", self.seller.call("GET", names).text)
+        ann.transfer(ticket, self.member())
+        self.assertNotIn("nut allergy", self.seller.call("GET", names).text)
+
+    def test_visitors_neither_stop_the_box_office_nor_multiply_their_allowance(self):
+        show, path = self.seller.publish(capacity=500), "gift-cards/balances"
+        visitor = self.browser(self.seller.headers["X-Forwarded-For"])
+        wrong = {"code": "AAAA-BBBB-CCCC-DDDD"}
+        eventually("a refusal", lambda: visitor.call("POST", path, **wrong).status == 429)
+        self.assertEqual(self.seller.tries("POST", path, **wrong), "400 unknown_gift_card")
+        self.assertEqual([self.browser(f"2001:db8:1:{subnet}::1").order_as_guest(show, 50).status
+                          for subnet in range(3)], [201, 201, 400])
+
+    def test_an_unknown_field_is_refused(self):
+        self.assertEqual(self.member().tries("POST", "orders", **places(self.seller.publish()),
+                                             promoCode="SPRING"), "400 unknown_field")
+
+    def test_the_door_admits_only_for_now(self):
+        [ticket] = self.member().book(self.seller.publish())
+        self.assertEqual(self.seller.scan(ticket, late=False), "409 outside_entry_time")
+
+    def test_reports_count_in_the_zone_of_the_shows(self):
+        self.seller.publish()
+        today = date.today()
+        report = self.seller.does("GET", f"box-office/report?from={today}&to={today}")
+        self.assertEqual(report["timeZone"], SHOW["timeZone"])
+
     def link_for(self, person, *flags):
         printed = self.program.run("operator", "link", person.email, "--folder", ".",
                                    "--set", "server.public_url=https://tickets.example", *flags)
         return printed.strip().split("#token=")[1]
+
+
+class Payouts(LiveShop):
+    def test_proceeds_are_held_and_stay_listed_after_connect_is_switched_off(self):
+        self.restart({"payments.connect": "true"})
+        ann, ben = self.member(), self.member()
+        self.people = [self.seller, self.operator, ann, ben]
+        for person in self.people:
+            person.node = self.node
+        for payee in self.seller, ann:
+            payee.does("POST", "seller/onboarding", returnUrl="https://tickets.example/sales")
+            payee.does("GET", "seller/account")
+        [ticket] = ann.book(self.seller.publish(price=100))
+        ann.resell(ticket, 100)
+        self.restart()
+        ben.buy(ticket["id"])
+        self.assertEqual({each["payeeId"]: each["held"]
+                          for each in self.operator.does("GET", "admin/ledger/held")},
+                         {self.seller.id: 100, ann.id: 100})
+        self.assertEqual(self.stripe.all("transfer"), [])
 
 
 class Starts(LiveShop):
