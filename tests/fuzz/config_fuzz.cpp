@@ -25,7 +25,6 @@ template <class... Cases>
 Overloaded(Cases...) -> Overloaded<Cases...>;
 
 bool is_within(const Setting& setting, std::int64_t value) {
-  if (setting.unit == Unit::duration_or_none && value == 0) return true;
   return value >= setting.min && value <= setting.max;
 }
 
@@ -63,8 +62,9 @@ void check_errors(const std::vector<ConfigError>& errors) {
 void check_file(std::string_view text) {
   const auto config = parse_config(text, "fuzz.toml");
   if (!config) return check_errors(config.error());
-  check_values(*config);
   demand(check(*config).empty());
+  if (config->is_course()) return;  // its defaults include values that no file can set
+  check_values(*config);
   const auto written = render_toml(*config);
   const auto again = parse_config(written, "written.toml");
   demand(again && render_toml(*again) == written);

@@ -99,7 +99,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
   await ben.page.getByLabel('Recipient’s e-mail').fill(ann.email);
   await inspect(ben.page, 'door-transfer');
   await press(ben.page, 'Create the link');
-  await shop.confirmed(new Caller(ann.url, {}), ann.email);
+  await shop.confirm(ann);
   await ann.page.goto(await ben.page.getByLabel('Link', { exact: true }).inputValue());
   await press(ann.page, 'Accept the gift');
   const third = await mailedCode(ann, /^You received/);

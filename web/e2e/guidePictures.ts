@@ -39,6 +39,7 @@ async function openTheatre(): Promise<{ shop: Shop; owner: Visitor; api: Client 
   const { url } = shop.node();
   const owner = await Visitor.arrive(browser, url, 'office@example.com', { viewport: desk, timezoneId: 'Europe/Berlin', locale: 'en-GB' });
   await owner.signUpByForm();
+  await shop.confirm(owner);
   const api = new Client(url, owner.email);
   await api.send('POST', '/api/users/signin', { email: owner.email, password });
   await approve(shop, new Caller(url, { Cookie: `${api.sessionCookie.name}=${api.sessionCookie.value}` }));

@@ -111,6 +111,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
 
   // The owner founds the theatre and invites an editor, who signs up on the way in.
   await owner.signUpByForm();
+  await shop.confirm(owner);
   await owner.goto('/organisation');
   await fill(owner.page, { 'Name of the new organisation': 'Town Theatre' });
   await press(owner.page, 'Found the organisation');
@@ -121,6 +122,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
   await follow(editor.page, 'Sign up to accept');
   await fill(editor.page, { 'E-mail': editor.email, Password: password });
   await press(editor.page, 'Sign up');
+  await shop.confirm(editor);
   await press(editor.page, 'Accept the invitation');
   await goTo(owner.page, 'Sales and payouts');
   await setUpPayouts(owner);
@@ -183,6 +185,7 @@ test('a theatre runs twelve nights, and its invoices, reports, payouts and books
 
   // Ann mistypes the code, and then buys two seats for the second night with it.
   await ann.signUpByForm();
+  await shop.confirm(ann);
   await ann.goto('/sales');
   await setUpPayouts(ann);
   await openNight(ann, second_night);

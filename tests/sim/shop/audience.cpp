@@ -74,7 +74,7 @@ static Story compare_table(Shop& shop, const ShowFacts& show) {
   const std::optional<ShowId> any;
   const auto rows =
       co_await attempt(shop.client.call(show.seller, search_orders, show.seller, number, any));
-  shop.expect(std::ranges::count(rows.value(), *newest, &OrderRow::id) == 1, "search",
+  shop.expect(std::ranges::count(rows.value().rows, *newest, &OrderRow::id) == 1, "search",
               "a number does not find its order");
   co_return Done{};
 }
@@ -90,7 +90,7 @@ Story search_for_sales(Shop& shop) {
     std::set<OrderId> found;
     const auto rows =
         co_await attempt(shop.client.call(show.seller, search_orders, show.seller, name, any));
-    for (const OrderRow& row : rows.value()) found.insert(row.id);
+    for (const OrderRow& row : rows.value().rows) found.insert(row.id);
     shop.expect(found == sold, "search", "a name does not find exactly the seller's cash sales");
     co_await compare_table(shop, show);
   }

@@ -135,6 +135,7 @@ test('support corrects the address, the order joins an account, and both tickets
   await friend.page.keyboard.press('Enter');
   await friend.page.getByRole('button', { name: 'Accept the gift' }).waitFor();
   await inspect(friend.page, 'gift');
+  await shop.confirm(friend);
   await friend.page.getByRole('button', { name: 'Accept the gift' }).click();
   await expectCodes(friend.page, 2);
 });

@@ -132,6 +132,11 @@ export class Shop {
     return caller;
   }
 
+  /** The same for somebody in a browser, who opens the link on another device. */
+  async confirm({ email }: { email: string }): Promise<void> {
+    await this.confirmed(new Caller(this.node().url, {}), email);
+  }
+
   resume(node: Node): Promise<void> {
     const { production, webhooks, settings, secrets } = this.options;
     const facts = { 'payments.currency': 'usd', 'mail.from': 'tickets@tickets.example', 'archive.url': `file://${join(this.folder, 'archive')}` };

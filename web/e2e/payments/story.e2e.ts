@@ -119,8 +119,8 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   await ann.page.reload();
   await press(ann.page, 'Complete');
   await sees(ann.page, 'It is yours');
-  expect([...ledger.intents.values()].map(({ status }) => status)).toEqual(['canceled', 'succeeded']);
   const annsOpera = await shownOrder();
+  expect(ledger.intentsOf(annsOpera.id).map(({ status }) => status)).toEqual(['canceled', 'succeeded']);
 
   // She buys a place at the gala and resells it to Ben at 60. Ben and Cleo buy more.
   await ann.goto(`/shows/${gala}`);

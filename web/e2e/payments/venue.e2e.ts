@@ -10,6 +10,7 @@ import { newEmail } from '../support/client';
 import { exportJournal, hledgerObjections } from '../support/hledger';
 import { inspect } from '../support/inspect';
 import { codesIn, Inbox } from '../support/mail';
+import { roomy } from '../support/node';
 import { chooseShow, enterInvoiceDetails, fill, openTab, press, sees } from '../support/season';
 import { approve, expectReconciled, quick } from './scene';
 import { Caller, Shop } from './shop';
@@ -33,12 +34,13 @@ beforeAll(async () => {
     .map((each) => each.split('=') as [string, string]);
   const settings = {
     ...quick,
+    ...roomy,
     ...Object.fromEntries(mail),
     'payments.currency': 'eur',
     'payments.invoice_every': '100ms',
     'payments.payout_every': '1s',
   };
-  shop = await Shop.open({ withPage: true, settings, stripe: { funds: 0 } });
+  shop = await Shop.open({ withPage: true, production: true, settings, stripe: { funds: 0 } });
   office = await Visitor.arrive(browser, shop.node().url, newEmail('owner'));
   await office.signUpByForm();
   theatre = new Caller(office.url, {
