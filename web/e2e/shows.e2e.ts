@@ -76,9 +76,12 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
     await page.keyboard.type(code.slice(0, 1));
     await page.keyboard.insertText(code.slice(1));
     await page.keyboard.press('Enter');
-    statuses.push((await answered).ok());
+    statuses.push((await answered).status());
+    if (statuses.at(-1) !== 409) continue;
+    await press(page, 'Admit anyway'); // the show is years away
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted/);
   }
-  expect(statuses).toEqual([true, true, true, false]);
+  expect(statuses).toEqual([409, 409, 409, 410]);
   await page.goto(manage);
   await expect.poll(() => page.locator('dl').textContent()).toContain('Takings$75.00Sold3In unpaid orders0Available1,054Checked in3');
   await inspect(page, 'shows-sales');
@@ -224,6 +227,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await page.getByLabel('Door reference').fill(pass?.reference ?? '');
   await press(page, 'Look up');
   await press(page, 'Admit');
+  await press(page, 'Admit anyway'); // the show is years away
   await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted\s+.*Jun 15, 2047/);
   await inspect(page, 'shows-phone-door');
 });
