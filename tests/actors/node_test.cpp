@@ -144,7 +144,7 @@ TEST_CASE("an order sets off once what its reminder would repeat") {
   REQUIRE(node.pay(reserve(node, ticket), bob.text, "tok_visa"));
   REQUIRE(node.eventually([&] { return node.get(ticket)->state->hold->sold; }));
   REQUIRE(node.eventually([&] { return node.gauges().reminders_near == 0; }));
-  CHECK(node.gauges().gateway_asked == 1);
+  CHECK(node.gauges().gateway_asked == 2);  // to create the intent and to confirm it
   CHECK(node.gauges().reminders_fired == 0);
 }
 

@@ -235,7 +235,7 @@ TEST_CASE(
   // The first confirmations fail, and the next one is answered after the client has given up.
   const Stripe stripe{[](const httplib::Request&, httplib::Response& response, int nth) {
     if (nth < 3) return answer(response, 503, "");
-    std::this_thread::sleep_for(std::chrono::milliseconds{500});
+    std::this_thread::sleep_for(std::chrono::milliseconds{500});  // a slow gateway
     return false;
   }};
   const TempDir folder;

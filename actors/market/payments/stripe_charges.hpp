@@ -1,4 +1,4 @@
-// Finds out what became of a stored charge (domain/sales/order_change.hpp). It only reads.
+// Finds out what became of a stored charge. It only reads.
 #pragma once
 
 #include <map>
