@@ -160,6 +160,7 @@ paths:
             application/json:
               schema: {type: object, maxProperties: 0}
               example: {}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -424,6 +425,7 @@ paths:
           content:
             application/json:
               schema: {type: object, required: [available], properties: {available: {type: boolean}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -755,6 +757,7 @@ paths:
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Account'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -970,6 +973,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Outbox'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1043,6 +1047,7 @@ paths:
                 signedOut:
                   value: {currentUser: null}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2196,6 +2201,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Shop'}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2211,6 +2217,7 @@ paths:
           description: A PNG file of at most 320 pixels.
           content: {image/png: {schema: {type: string, format: binary}}}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2230,6 +2237,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/LegalPage'}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2800,6 +2808,7 @@ paths:
         '200':
           description: "Oldest first."
           content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2815,6 +2824,7 @@ paths:
         '201':
           description: "The keys afterwards."
           content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '409':
@@ -2838,6 +2848,7 @@ paths:
         '200':
           description: "The keys afterwards."
           content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -2942,6 +2953,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -3937,6 +3949,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -5144,6 +5157,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SellerOffers'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -6715,6 +6729,7 @@ paths:
       responses:
         '204':
           description: Revoked.
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/OtherETag'}
@@ -6734,6 +6749,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Config'}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/stats:
@@ -6748,6 +6764,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stats'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/health:
@@ -6764,6 +6781,7 @@ paths:
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/HealthItem'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -6802,6 +6820,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reconciliation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         default: {$ref: '#/components/responses/Refused'}
@@ -6821,6 +6840,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reconciliation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -7451,6 +7471,7 @@ paths:
                     description: >-
                       For each shard, the backup holds at least this many events, without gaps.
                       Positions are the same on all nodes.
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
