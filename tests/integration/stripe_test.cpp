@@ -153,6 +153,14 @@ Environment with_stripe_key() {
   return environment;
 }
 
+// Only the course's profile accepts the token of a user who never signed up.
+Client signed_up(int port, const std::string& name) {
+  Client client{port};
+  const Json account{{"email", name + "@example.com"}, {"password", "green ferry harbour"}};
+  REQUIRE(client.post("/api/users/signup", account).status == 201);
+  return client;
+}
+
 bool comes_free(Client& client, const std::string& ticket) {
   return eventually(
       [&] { return !client.get("/api/tickets/" + ticket).json().contains("orderId"); });
@@ -280,7 +288,7 @@ TEST_CASE("given a price that could never be paid, then it is refused when it is
       folder / "data",
       stripe.arguments({"server.profile=shop", "tickets.price_minor_max=9000000000000"}),
       with_stripe_key()};
-  Client seller{server.port(), "seller"};
+  Client seller = signed_up(server.port(), "seller");
   const auto offered = [&](const Json& price) {
     return seller.post("/api/tickets", {{"title", "Concert"}, {"price", price}});
   };
@@ -335,7 +343,7 @@ TEST_CASE("given another currency, then prices have its decimals wherever they s
     ServerProcess server{folder / "data",
                          stripe.arguments({"server.profile=shop", "payments.currency=jpy"}),
                          with_stripe_key()};
-    Client seller{server.port(), "seller"}, buyer{server.port(), "buyer"};
+    Client seller = signed_up(server.port(), "seller"), buyer = signed_up(server.port(), "buyer");
     const auto half = seller.post("/api/tickets", {{"title", "Concert"}, {"price", 1000.5}});
     CHECK(half.errors() == Errors{"Price must be a whole number (price)"});
     const auto ticket = seller.offer("Concert", 1000);
