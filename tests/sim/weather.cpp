@@ -26,7 +26,7 @@ Weather draw_weather(test::Dice& dice) {
   moods.hangs = one_of(dice, {0, 2, 6});
   moods.hangs_but_took = one_of(dice, {0, 2, 6});
   moods.calls_back = one_of(dice, {0, 3});
-  moods.captures_after_refusal = one_of(dice, {0, 3});
+  moods.captures_after_refusal = one_of(dice, {0, 1, 2});
   moods.refuses_after_capture = one_of(dice, {0, 0, 4});
   moods.refund_hangs = one_of(dice, {0, 2});
   moods.refund_is_lost = one_of(dice, {0, 2});
