@@ -21,8 +21,8 @@ struct Announcement {
 };
 
 int announce(const Announcement& told) {
-  if (told.data.empty() || (told.new_keys.empty() && !told.is_empty))
-    return wrong_usage("name a data directory, and --new-key VARIABLE or --empty");
+  if (told.data.empty() || told.new_keys.empty() != told.is_empty)
+    return wrong_usage("name a data directory, and either --new-key VARIABLE or --empty");
   const bool has_store = RocksdbStore::is_there(told.data);
   if (told.is_empty) {
     if (has_store) return fail(told.data + " holds a store, which the next start will use");
@@ -47,16 +47,15 @@ void add_announce(CommandSet& all) {
       &all.app(), "announce", "Let the next start have another key, or an empty store",
       announcing::announce);
   command->add_option("data", told.data, "Data directory; its node may be running")->required();
-  auto* const keys =
-      command
-          ->add_option("--new-key", told.new_keys,
-                       "JWT_KEY, USHER_DATA_KEY or STRIPE_KEY will change; repeatable")
-          ->option_text("VARIABLE")
-          ->check(CLI::IsMember(
-              std::vector<std::string>(remembered_keys.begin(), remembered_keys.end())))
-          ->expected(1)
-          ->take_all();
-  command->add_flag("--empty", told.is_empty, "The store is gone for good")->excludes(keys);
+  command
+      ->add_option("--new-key", told.new_keys,
+                   "JWT_KEY, USHER_DATA_KEY or STRIPE_KEY will change; repeatable")
+      ->option_text("VARIABLE")
+      ->check(
+          CLI::IsMember(std::vector<std::string>(remembered_keys.begin(), remembered_keys.end())))
+      ->expected(1)
+      ->take_all();
+  command->add_flag("--empty", told.is_empty, "The store is gone for good");
 }
 
 }  // namespace usher::cli

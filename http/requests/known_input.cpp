@@ -10,8 +10,8 @@
 
 #include "base/text.hpp"
 #include "http/front/errors.hpp"
+#include "http/requests/api_inputs.hpp"
 #include "http/requests/error_codes.hpp"
-#include "http/views/openapi_yaml.hpp"
 
 namespace usher::http {
 namespace known_input {

@@ -15,7 +15,8 @@ int main(int argc, char** argv) {
   }
   const auto page = usher::http::api_page(usher::http::openapi_yaml);
   std::ofstream out{argv[1]};
-  out << "#include \"http/views/openapi_yaml.hpp\"\n"
+  out << "#include \"http/requests/api_inputs.hpp\"\n"
+      << "#include \"http/views/openapi_yaml.hpp\"\n"
       << "const std::string_view usher::http::api_page_html = R\"page(" << page.html << ")page\";\n"
       << "const std::string_view usher::http::api_page_policy = R\"page("
       << page.content_security_policy << ")page\";\n"

@@ -11,7 +11,4 @@ extern const std::string_view openapi_yaml;
 extern const std::string_view api_page_html;
 extern const std::string_view api_page_policy;
 
-// The names that each operation takes: see api_page_inputs.hpp.
-extern const std::string_view api_inputs_json;
-
 }  // namespace usher::http

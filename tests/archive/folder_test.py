@@ -141,6 +141,7 @@ class Keys(ArchiveCase):
         self.assertIn("a key that USHER_DATA_KEY lacks", self.refused_restore())
         self.program.environment.clear()
         self.assertIn("USHER_DATA_KEY is not set", self.refused_restore())
+        self.program.run("announce", "data", "--new-key", "USHER_DATA_KEY")
         with self.serving():
             self.node.wait_for_log("the archive is encrypted")
         self.assertEqual(len(self.chains()), 1)

@@ -1,5 +1,6 @@
 // A setting that nobody reads is a lie to the operator: each member of Config that has a key is
-// read where the program is put together (cli/), by its name.
+// read where the program is put together (cli/, server/) or checked
+// (config/facts.cpp), by its name.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -62,6 +63,7 @@ TEST_CASE("every setting is read by the program") {
   for (const char* folder : {"cli", "server"})
     for (const auto& entry : fs::directory_iterator(usher::testing::source_folder() / folder))
       if (entry.path().extension() == ".cpp") add_read(content_of(entry.path()), read);
+  add_read(content_of(usher::testing::source_folder() / "config/facts.cpp"), read);
   const auto all = all_settings();
   CHECK(all.size() > 70);
   for (const auto& name : all) {

@@ -184,7 +184,8 @@ def check_failures(binary, folder):
         check(value_of(address, "usher_orders_cancelled_total") == 0, "nobody gave it back")
     (folder / "narrow").mkdir()
     with node(binary, folder / "narrow", "--set", "actors.asks_in_flight_max=1",
-              "--set", "payments.invoice_every=0s", "--set", "server.shutdown_time=1s") as address:
+              "--set", "mail.enabled=false", "--set", "payments.invoice_every=0s",
+              "--set", "server.shutdown_time=1s") as address:
         overloaded = 'usher_asks_failed_total{reason="overloaded"}'
         wait_for("the ledger's first round has freed the only place",
                  lambda: value_of(address, "usher_ledger_rounds_total") == 1)

@@ -53,7 +53,7 @@ TEST_CASE("without Connect there are no payouts and no dashboard") {
   CHECK(api.get("/api/seller/balance", {api.as("ada")}).json().at("payouts") == "off");
   CHECK(api.post("/api/admin/payouts", Json::object(), {api.as_operator()}).codes() ==
         Errors{"connect_disabled"});
-  CHECK(api.post("/api/seller/dashboard", Json::object(), {api.as("ada")}).codes() ==
+  CHECK(api.post("/api/seller/dashboard", Json::object(), {signed_up(api)}).codes() ==
         Errors{"connect_disabled"});
 }
 

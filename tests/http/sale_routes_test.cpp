@@ -43,10 +43,11 @@ TEST_CASE_FIXTURE(PaidOrder, "a refund needs the seller and a body that is fully
     return Json{{"ticketIds", std::vector<std::string>(count, unknown_id)}}.dump();
   };
   CHECK(refund("{}", "bob").status == 401);
-  for (const auto& body : std::vector<std::string>{"[]", R"({"price":5})", R"({"relist":"yes"})",
-                                                   R"({"ticketIds":[7]})", R"({"ticketIds":null})",
-                                                   tickets(0), tickets(101)})
+  for (const auto& body :
+       std::vector<std::string>{"[]", R"({"relist":"yes"})", R"({"ticketIds":[7]})",
+                                R"({"ticketIds":null})", tickets(0), tickets(101)})
     CHECK_MESSAGE(refund(body).codes() == Errors{"invalid_refund"}, body);
+  CHECK(refund(R"({"price":5})").codes() == Errors{"unknown_field"});
   CHECK(refund(tickets(100)).status == 503);
 }
 
@@ -84,7 +85,7 @@ TEST_CASE_FIXTURE(PaidOrder, "voiding needs the seller and a reason") {
   CHECK(void_as("bob", {{"reason", "Mine"}}).status == 401);
   for (const Json& reason : {Json(" "), Json(7), Json(std::string(1'001, 'a'))})
     CHECK(void_as("ada", {{"reason", reason}}).codes() == Errors{"reason_required"});
-  CHECK(void_as("ada", {{"reason", "Fraud"}, {"amount", 5}}).codes() == Errors{"invalid_refund"});
+  CHECK(void_as("ada", {{"reason", "Fraud"}, {"amount", 5}}).codes() == Errors{"unknown_field"});
   CHECK(void_as("ada", {{"reason", std::string(1'000, 'a')}}).status == 503);
   CHECK(http::read_reason(" Sold by eve@example.com ") == "Sold by [address]");
 }
@@ -130,10 +131,11 @@ TEST_CASE("onboarding returns only to this site") {
   options.connect = true;
   options.public_url = "https://tickets.example";
   ApiClient api{options};
+  const auto ada = signed_up(api);
   const auto onboard = [&](const std::string& url, const char* country = "DE") {
     return api
         .post("/api/seller/onboarding", {{"returnUrl", url}, {"country", country}},
-              {api.as("ada"), {"Host", "shop.example"}})
+              {ada, {"Host", "shop.example"}})
         .status;
   };
   for (const char* url : {"", "/sales", "https://other.example/",

@@ -406,13 +406,13 @@ TEST_CASE("a stream sends the next event when its reader is done with one") {
 // With "subject" for "subjects" it had reached everything.
 TEST_CASE("what is asked for with a token is never ignored") {
   Shop shop;
-  const auto refused = [&](const Json& grant) {
+  const auto refused = [&](const Json& grant, const char* code = "invalid_grant") {
     const auto answer = shop.call("POST", "/api/admin/tokens", grant, shop.of_operator);
     CHECK(answer.status == 400);
-    CHECK(answer.codes() == Errors{"invalid_grant"});
+    CHECK(answer.codes() == Errors{code});
   };
-  refused({{"service", "a"}, {"subject", {"ticket:*"}}});
-  refused({{"service", "a"}, {"expires", "1h"}});
+  refused({{"service", "a"}, {"subject", {"ticket:*"}}}, "unknown_field");
+  refused({{"service", "a"}, {"expires", "1h"}}, "unknown_field");
   refused({{"service", "a"}, {"expiresInMs", "1h"}});
   refused({{"service", "a"}, {"scopes", {"events", "events"}}});
   const std::string narrowed = "/api/admin/tokens?subjects=ticket:*";

@@ -346,7 +346,7 @@ TEST_CASE("a command line that is wrong says what is wrong, with status 2") {
     CHECK(refused.err.find("usher: ") == 0);
     for (const auto& word : words) CHECK(refused.err.find(word) != std::string::npos);
   };
-  wrong({"nonsense"}, {"no command 'nonsense'", "serve, verify, export"});
+  wrong({"nonsense"}, {"no command 'nonsense'", "serve, announce, verify, export"});
   wrong({"exprot", folder / "data"}, {"no command 'exprot'", "did you mean 'export'?"});
   wrong({}, {"missing command", "serve"});
   wrong({"verify"}, {"data"});

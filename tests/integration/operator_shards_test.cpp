@@ -139,8 +139,9 @@ TEST_CASE("a rebuild that was killed has made no store, and can be repeated") {
     if (fs::exists(other / "acked")) return;  // it was faster
   }
   SUBCASE("before the store was moved to its place") {
-    fs::create_directories(other);
-    fs::copy(data, other / "unfinished", fs::copy_options::recursive);
+    fs::create_directories(other / "unfinished");
+    for (const char* made : {"db", "acked"})
+      fs::copy(data / made, other / "unfinished" / made, fs::copy_options::recursive);
   }
   SUBCASE("in the middle of that") {
     fs::create_directories(other / "unfinished");

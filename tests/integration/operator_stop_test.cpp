@@ -94,7 +94,7 @@ class Hanging {
                  "payments.wait=10m", "--set", "server.shutdown_time=" + shutdown_time},
                 [] {
                   auto secrets = test_secrets();
-                  secrets[2].second = "sk_test";
+                  secrets[2].second = "sk_test_hanging";
                   return secrets;
                 }()) {
     Client seller{server_.port(), "seller"};

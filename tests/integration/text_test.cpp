@@ -111,7 +111,9 @@ TEST_CASE("an address is one account in every spelling, and a password one in ev
 TEST_CASE("a title that nobody could see or read is refused and says which character it was") {
   const TempDir folder;
   ServerProcess server{folder / "data", readable_titles};
-  Client seller{server.port(), "65a1f0c2b3d4e5f6071829aa"};
+  Client seller{server.port()};
+  const Json account{{"email", "ada@example.com"}, {"password", "green ferry harbour"}};
+  REQUIRE(seller.post("/api/users/signup", account).status == 201);
   const auto errors = [&](const std::string& title) {
     return seller.post("/api/tickets", {{"title", title}, {"price", 10}}).errors();
   };

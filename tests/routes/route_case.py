@@ -78,6 +78,7 @@ class RouteCase(ShopCase):
         """A second shop, which sends mail and pays its sellers through payout accounts."""
         other = self.another_shop()
         other.start({"payments.connect": "true"})
+        other.confirm(other.seller)
         return other
 
     @cached_property

@@ -39,7 +39,8 @@ std::size_t bytes_for_months(TimeMs minutes, const UserId& payee) {
 
 TEST_CASE("the totals for the months of all time zones grow with the months, not with the sales") {
   constexpr TimeMs year_minutes = TimeMs{365} * 24 * 60;
-  CHECK(bytes_for_months(year_minutes, {}) < 12 * 60'000);
+  // A month begins at about 105 different moments around the world.
+  CHECK(bytes_for_months(year_minutes, {}) < 12 * 105 * bytes_for_months(1, {}));
 }
 
 TEST_CASE("test money never counts as a live show's takings") {

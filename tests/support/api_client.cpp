@@ -38,6 +38,7 @@ http::RouteOptions course_options() {
   options.body.json_only = false;
   options.pages.any_parameters = true;
   options.events_have_course_shape = true;
+  options.metrics_are_public = true;
   return options;
 }
 
@@ -47,6 +48,7 @@ http::RouteOptions strict_options() {
   options.body.json_only = true;
   options.pages.any_parameters = false;
   options.events_have_course_shape = false;
+  options.metrics_are_public = false;
   return options;
 }
 
@@ -139,6 +141,12 @@ std::pair<std::string, std::string> ApiClient::as(const std::string& user) const
 }
 std::pair<std::string, std::string> ApiClient::as_operator() const {
   return {"Authorization", "Bearer " + context->options.auth.operator_token};
+}
+
+std::pair<std::string, std::string> signed_up(ApiClient& api) {
+  const Json body{{"email", "new@example.com"}, {"password", "a long new password"}};
+  const auto cookie = api.post("/api/users/signup", body).header("Set-Cookie");
+  return {"Cookie", cookie.substr(0, cookie.find(';'))};
 }
 
 std::string ApiClient::offer(const std::string& seller, const std::string& title,

@@ -79,6 +79,9 @@ class ApiClient {
              const std::string& token = "tok_visa");
 };
 
+// The cookie of a new account, for the routes that check the session against its account.
+std::pair<std::string, std::string> signed_up(ApiClient& api);
+
 inline const std::string unknown_id = "65a1f0c2b3d4e5f60718293a";
 
 }  // namespace usher::test

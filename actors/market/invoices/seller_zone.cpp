@@ -12,10 +12,11 @@ namespace {
 
 Task<std::optional<UserId>> find_main_seller(Invocation call) {
   ShowSearch all;
-  all.page = {zone_rows_max, {}, "time zone"};
+  all.page = {1, {}, "time zone"};
   const auto shows = co_await call.market.shows.search(all);
   if (!shows.rows.empty()) co_return main_seller_from(shows.rows, {});
   const std::optional<UserId> any_member;
+  all.page.limit = zone_rows_max;
   const auto organisations = co_await call.market.organisations.list(any_member, all.page);
   co_return main_seller_from({}, organisations.rows);
 }

@@ -47,7 +47,9 @@ def replace_ticket_code(shop):
 
 
 def transfer_ticket(shop):
-    call, to = pass_write(shop, lambda held: [{"id": held["id"], "code": bool}]), shop.user()
+    shop = shop.with_ticket_mail
+    to = shop.confirm(shop.user())
+    call = pass_write(shop, lambda held: [{"id": held["id"], "code": bool}])
     call.body, call.other = {"email": to.email}, {"email": longest_address()}
     call.address = to.email
     call.read = shop.reader("/api/wallet/received", to.session)

@@ -111,7 +111,7 @@ def get_seller_account(shop):
 
 def start_onboarding(shop):
     shop = shop.with_mail
-    session = shop.user().session
+    session = shop.confirm(shop.user()).session
     url = f"http://127.0.0.1:{shop.node.port}/".ljust(2000, "x")
     return Call(shop, session, 201, body={"returnUrl": url, "country": "US"},
                 read=shop.reader("/api/seller/account", session),

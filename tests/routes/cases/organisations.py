@@ -15,12 +15,12 @@ class Team:
         return self.shop.node.post(f"{self.path}/{kind}", {"role": "door"} | body,
                                    self.session).json
 
-    def token(self):
-        return {"token": self.add("invitations", email=longest_address())["path"].split("=")[1]}
+    def token(self, email):
+        return {"token": self.add("invitations", email=email)["path"].split("=")[1]}
 
     def member(self):
         user = self.shop.user()
-        self.shop.node.post("/api/invitations/accept", self.token(), user.session, 200)
+        self.shop.node.post("/api/invitations/accept", self.token(user.email), user.session, 200)
         return user
 
     def write(self, status, *args, **fields):
@@ -88,11 +88,13 @@ def revoke_api_key(shop):
 
 
 def look_up_invitation(shop):
-    return Call(shop, {}, body=Team(shop).token(), wanted={"name": "Theatre", "role": "door"})
+    return Call(shop, {}, body=Team(shop).token(longest_address()),
+                wanted={"name": "Theatre", "role": "door"})
 
 
 def accept_invitation(shop):
-    return Call(shop, shop.user().session, body=Team(shop).token(), wanted={"role": "door"})
+    user = shop.user()
+    return Call(shop, user.session, body=Team(shop).token(user.email), wanted={"role": "door"})
 
 
 def list_all_organisations(shop):
