@@ -182,9 +182,9 @@ def check_failures(binary, folder):
         wait_for("the order expires",
                  lambda: value_of(address, "usher_orders_expired_total") == 1)
         check(value_of(address, "usher_orders_cancelled_total") == 0, "nobody gave it back")
-    (folder / "narrow").mkdir()
+    (folder / "narrow").mkdir()  # with the course's profile, an order needs one ask at a time
     with node(binary, folder / "narrow", "--set", "actors.asks_in_flight_max=1",
-              "--set", "mail.enabled=false", "--set", "payments.invoice_every=0s",
+              "--set", "server.profile=course", "--set", "payments.invoice_every=0s",
               "--set", "server.shutdown_time=1s") as address:
         overloaded = 'usher_asks_failed_total{reason="overloaded"}'
         wait_for("the ledger's first round has freed the only place",
