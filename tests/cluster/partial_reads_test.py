@@ -33,7 +33,8 @@ def admin(node, method, path, body=None):
 
 
 def sign_up(node, address):
-    headers = node.ask("POST", "/api/users/signup", {"email": address, "password": "a pass word"})[2]
+    account = {"email": address, "password": "a pass word"}
+    headers = node.ask("POST", "/api/users/signup", account)[2]
     return {"Cookie": headers["Set-Cookie"].split(";")[0]}
 
 

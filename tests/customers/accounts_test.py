@@ -27,7 +27,8 @@ class Accounts(ShopCase):
             self.node.post(RESET, {"email": email}, {"Host": "other.example"}, 202)
         token = self.token(self.ann, "Reset")
         for wrong in ("", token[:-2], token[::-1], self.token(self.ann, "Confirm"), {"a": 1}):
-            answer = self.node.post(f"{RESET}/complete", {"token": wrong, "password": "a new secret"},
+            answer = self.node.post(f"{RESET}/complete",
+                                    {"token": wrong, "password": "a new secret"},
                                     expect=400)
             self.assertEqual(answer.json["errors"][0]["code"], "invalid_link")
         self.node.post(f"{RESET}/complete", {"token": token, "password": "x"}, expect=400)
@@ -41,7 +42,8 @@ class Accounts(ShopCase):
     def test_changing_the_password_needs_the_old_one_and_tells_the_owner(self):
         for current, status in (("wrong", 400), ("", 400), (PASSWORD, 200), ("a new secret", 401)):
             self.node.post("/api/users/password", {"currentPassword": current,
-                                                   "password": "a new secret"}, self.ann.session, status)
+                                                   "password": "a new secret"},
+                           self.ann.session, status)
         self.assertEqual(self.sign_in("a new secret"), 200)
         self.assertEqual(len(self.mails(self.ann, "Your password was changed")), 1)
 

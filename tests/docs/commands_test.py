@@ -82,7 +82,8 @@ RECOVERED = r"""
 awaits_reconciliation | prints false
 for user in seller buyer; do
   curl -s -b $jars/$user $api/users/currentuser | jq .currentUser | prints null
-  post $user users/signin "$(jq '{email: .currentUser.email, password: "blue tram river"}' $user.json)"
+  account=$(jq '{email: .currentUser.email, password: "blue tram river"}' $user.json)
+  post $user users/signin "$account"
 done
 """
 REMEMBER_USERS = r"""

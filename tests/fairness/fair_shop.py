@@ -1,4 +1,4 @@
-"""A shop with the default allowances and approval, and people who reach it from networks of their own."""
+"""A shop with the default allowances and approval, and people on networks of their own."""
 import itertools
 import re
 import subprocess

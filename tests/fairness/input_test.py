@@ -108,7 +108,8 @@ class FieldsThatDoNotApply(Shop):
 
 class Bounds(Shop):
     def test_a_plan_is_kept_whole_or_refused(self):
-        draft = self.seller.does("POST", "shows", **SHOW, categories=[{"name": "Floor", "price": 5}])
+        draft = self.seller.does("POST", "shows", **SHOW,
+                                 categories=[{"name": "Floor", "price": 5}])
         path = f"shows/{draft['id']}"
 
         def polygon(corners):
@@ -121,7 +122,8 @@ class Bounds(Shop):
                                         **hall(row("A", [1, 2]), areas=areas))
 
             self.assertEqual(outcome(upload(polygon(200))), "200")
-            self.assertEqual(len(self.seller.does("GET", f"{path}/plan")["areas"][0]["corners"]), 200)
+            area = self.seller.does("GET", f"{path}/plan")["areas"][0]
+            self.assertEqual(len(area["corners"]), 200)
             for areas, message in (([polygon(201)], "at most 200 corners"),
                                    ([stage(0)] * 1001, "areas"),
                                    ([stage(0) | {"capacity": 10**6}], "capacity"),

@@ -31,7 +31,8 @@ class LiveShop(FairShop):
         cls.mail_server = MailServer()
         cls.addClassCleanup(cls.mail_server.close)
         cls.program = Program(Path(os.environ["USHER_BIN"]).resolve(), folder, dict(KEYS))
-        cls.to_stripe = {"payments.stripe_base_url": cls.stripe.settings["payments.stripe_base_url"],
+        stripe_url = cls.stripe.settings["payments.stripe_base_url"]
+        cls.to_stripe = {"payments.stripe_base_url": stripe_url,
                          "payments.stripe_ca_file": str(folder / "cert")}
         cls.settings = cls.to_stripe | {
             "server.public_url": "https://tickets.example", "server.trusted_proxies": "127.0.0.1",

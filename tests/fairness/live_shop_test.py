@@ -229,7 +229,8 @@ class Starts(LiveShop):
             self.assertEqual(len(node.get("/api/ticket-keys").json["keys"]), 1)
         with self.program.serve("plain", self.settings) as node:
             eventually("another key", lambda: len(node.get("/api/ticket-keys").json["keys"]) > 1)
-            self.assertIn("\nusher_signing_keys_unencrypted 1\n", node.get("/metrics", OPERATOR).text)
+            self.assertIn("\nusher_signing_keys_unencrypted 1\n",
+                          node.get("/metrics", OPERATOR).text)
 
     def test_a_missing_store_stops_the_start_until_it_is_announced(self):
         self.serve("lost")

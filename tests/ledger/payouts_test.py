@@ -174,7 +174,8 @@ class WhenDue(LedgerShop):
         [ticket] = self.book(self.ann, card="createDispute")
         self.settles_at(lambda: [row["nearsLimit"] for row in self.listed("held", ticket)], [True])
         self.settles_at(lambda: self.metric("held_near_limit") > 0, True)
-        health = {each["name"]: each["status"] for each in self.operator.does("GET", "admin/health")}
+        health = {each["name"]: each["status"]
+                  for each in self.operator.does("GET", "admin/health")}
         self.assertEqual(health["holding_limit"], "failed")
         self.assertEqual(self.balance(self.seller), {"held": 95})
         self.cancel_show()

@@ -75,7 +75,8 @@ class TicketTypes(OfficeShop):
             self.assertIn(f"Too {word}", refused.text)
             self.assertEqual([self.seller.scan(ticket, late=True) for _ in range(2)],
                              ["201", "409 already_admitted"])
-        self.assertEqual(self.seller.scan(self.ann.book(self.show(0, **rule))[0], late=False), "201")
+        ticket = self.ann.book(self.show(0, **rule))[0]
+        self.assertEqual(self.seller.scan(ticket, late=False), "201")
 
     def test_staff_admit_a_latecomer_of_a_near_date_of_the_same_production(self):
         made = self.seller.does("POST", "productions", title="Tour", venue="Cave", timeZone="UTC",

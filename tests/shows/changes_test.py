@@ -116,8 +116,8 @@ class Changes(SharedShop):
             "GET", "tickets?q=masquerade")] == [offered["id"]])
         self.assertEqual(self.ann.does("GET", f"tickets/{kept['id']}")["title"], "Masquerade")
         self.assertEqual(self.ben.reserve(offered["id"])["ticket"]["title"], "Masquerade")
-        self.assertEqual(self.seller.does("POST", "check-ins", code=kept["code"], late=True)["title"],
-                         "Masquerade")
+        admitted = self.seller.does("POST", "check-ins", code=kept["code"], late=True)
+        self.assertEqual(admitted["title"], "Masquerade")
 
     def test_a_cancellation_after_a_move_names_the_new_date(self):
         self.ann.transfer(self.ann.book(self.show, 2)[0], self.ben)

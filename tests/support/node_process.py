@@ -15,7 +15,7 @@ from tiers import IS_SANITIZED
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ.get("USHER_BUILD", ROOT / "build/release")).resolve()
 TIMEOUT_S = 180 if IS_SANITIZED else 60
-# All of a test's people come from one address, so they need larger allowances than one network gets.
+# All of a test's people come from one address, so they need more than one network's allowance.
 ROOMY = {"rate.requests_per_second_per_client": "1000000",
          "rate.signins_per_minute_per_client": "1000000",
          "rate.signups_per_minute_per_client": "1000000",

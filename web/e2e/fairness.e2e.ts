@@ -9,10 +9,7 @@ import { inspect } from './support/inspect';
 import { Inbox } from './support/mail';
 
 const inbox = await Inbox.start();
-const settings = [
-  'orders.guest_places_max=4',
-  'accounts.recent_sign_in=3s',
-];
+const settings = ['orders.guest_places_max=4', 'accounts.recent_sign_in=3s'];
 const house = withNode(...inbox.args(), ...settings.flatMap((each) => ['--set', each]));
 afterAll(() => inbox.stop());
 

@@ -203,7 +203,7 @@ export class Shop {
   async close(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill().then(() => node.stop())));
     this.stripe.stop();
-    await this.inbox?.stop();
+    this.inbox?.stop();
     rmSync(this.folder, { recursive: true });
   }
 }
