@@ -9881,7 +9881,7 @@ components:
       required: [currency, payouts, live, test, transfers]
       properties:
         currency: {type: string}
-        payouts: {type: string, enum: ['off', held], description: "How new sales are paid out. `held`: after `payoutDelayMs`."}
+        payouts: {type: string, enum: ['off', direct, held], description: "How new sales are paid out. `held`: after `payoutDelayMs`. `direct`: only from a node of 0.5.0, during an upgrade."}
         payoutDelayMs: {type: integer, format: int64, description: "Present with `held`. Counted from the show's end, or from a standalone sale."}
         live: {$ref: '#/components/schemas/PayeeBalance'}
         test: {$ref: '#/components/schemas/PayeeBalance'}

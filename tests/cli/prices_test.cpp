@@ -54,7 +54,7 @@ TEST_CASE("limits that leave no price are refused at the start") {
   config.server.profile = "course";
   CHECK_FALSE(cli::fault_of_prices(config, limits));
   // No multiple of ten between them.
-  config.payments = {};
+  config = {};
   config.payments.amount_minor_min = 11;
   config.tickets.price_minor_max = 19;
   CHECK(cli::fault_of_prices(config, stripe_limits(*find_currency("kwd"))));

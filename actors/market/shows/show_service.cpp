@@ -65,7 +65,7 @@ struct Search {
     Page<Item> found;
     std::string after = std::max(*cursor, first);
     const search::Query long_shows{wanted.text + ' ' + std::string{search::long_show_word}};
-    if (*cursor < first &&
+    if (wanted.from > 0 && *cursor < first &&
         (node.is_loading_index() || !add_by_index(node, long_shows, *cursor, scan, found, first))) {
       found = {};
       after = std::max(*cursor, key_before(wanted.from - ShowSearch::scanned_back_ms));
