@@ -26,7 +26,8 @@ def cookie(user: str) -> str:
     def text(part: bytes) -> bytes:
         return base64.urlsafe_b64encode(part).rstrip(b"=")
 
-    session = {"id": user, "email": f"{user}@example.com", "iat": int(time.time())}
+    session = {"id": user, "email": f"{user}@example.com", "iat": int(time.time()),
+               "confirmed": True}
     token = text(b'{"alg":"HS256","typ":"JWT"}') + b"." + text(json.dumps(session).encode())
     token += b"." + text(hmac.new(JWT_KEY.encode(), token, hashlib.sha256).digest())
     return "express:sess=" + base64.b64encode(b'{"jwt":"' + token + b'"}').decode()
