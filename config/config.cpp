@@ -254,9 +254,11 @@ Loaded parse_config(std::string_view toml, std::string_view name,
   for (const Override& change : overrides)
     if (const auto applied = apply_override(config, change); !applied)
       errors.push_back(applied.error());
-  config.has_chosen_currency =
-      parsed.table().at_path("payments.currency") ||
-      std::ranges::count(overrides, "payments.currency", &Override::key) > 0;
+  const auto is_chosen = [&](std::string_view key) {
+    return parsed.table().at_path(key) || std::ranges::contains(overrides, key, &Override::key);
+  };
+  config.has_chosen_currency = is_chosen("payments.currency");
+  config.has_chosen_fee = is_chosen("payments.platform_fee_basis_points");
   // Only then: a rule over two settings means nothing while one of them is not understood.
   if (errors.empty()) errors = check(config);
   if (!errors.empty()) return tl::unexpected{std::move(errors)};

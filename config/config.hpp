@@ -311,6 +311,7 @@ struct Config {
   RateSettings rate;
   ClusterSettings cluster;
   bool has_chosen_currency = false;  // the file or a flag has named one
+  bool has_chosen_fee = false;       // likewise, payments.platform_fee_basis_points
   bool is_live = false;              // it takes real money; set by apply_facts()
 
   // The course's profile also sets some limits to 0 for "none", which no file can do.

@@ -98,8 +98,14 @@ struct Requirements {
     if (!config.has_chosen_currency)
       errors.push_back({"settings", "payments.currency", "",
                         needed + ". It cannot be changed later; a shop without one sold in usd"});
+    if (payments.connect && !config.has_chosen_fee)
+      errors.push_back({"settings", "payments.platform_fee_basis_points", "",
+                        needed + " with payments.connect: Stripe's fees are paid from it. With 0, "
+                                 "you pay them yourself"});
     setting(config.server.public_url.starts_with("https://"), "server.public_url",
             needed + ", and begin with https://");
+    setting(config.tls.is_on() || !config.server.trusted_proxies.empty(), "server.trusted_proxies",
+            needed + " without tls.cert: otherwise all visitors share the limits of their proxy");
     setting(config.mail.enabled, "mail.enabled", "must be true in a live shop");
     setting(!config.mail.smtp_url.empty(), "mail.smtp_url",
             needed + ", so that buyers get their tickets");

@@ -285,7 +285,8 @@ class Setup {
       say("The archive is " + config_.archive.url +
           ". Put it on another disk, or copy it to another machine.");
     if (!config_.accounts.single_venue && !config_.payments.connect)
-      say("Sellers are paid only once you set payments.connect.");
+      say("Sellers are paid only once you set payments.connect and "
+          "payments.platform_fee_basis_points.");
     say("\nStart the shop, and check it:");
     if (request_.for_compose) {
       say("  docker compose up -d\n  docker compose exec usher usher doctor");

@@ -33,7 +33,7 @@ struct Deployment {
 Deployment live_shop() {
   Deployment shop;
   shop.config = parse_config(R"(
-    server.public_url = "https://tickets.example"
+    server = {public_url = "https://tickets.example", trusted_proxies = ["127.0.0.1"]}
     mail = {smtp_url = "smtp://mail.example:587", from = "tickets@tickets.example"}
     payments = {currency = "eur", stripe_publishable_key = "pk_live_1"}
     archive.url = "file:///archive"
@@ -69,9 +69,16 @@ TEST_CASE("a test key selects Stripe and needs nothing else") {
 }
 
 TEST_CASE("a live key, an unknown kind of key and --production each name all that is missing") {
-  const Names needed{"JWT_KEY",           "USHER_DATA_KEY",    "STRIPE_WEBHOOK_SECRET",
-                     "archive.url",       "mail.from",         "mail.smtp_url",
-                     "payments.currency", "server.public_url", "payments.stripe_publishable_key"};
+  const Names needed{"JWT_KEY",
+                     "USHER_DATA_KEY",
+                     "STRIPE_WEBHOOK_SECRET",
+                     "archive.url",
+                     "mail.from",
+                     "mail.smtp_url",
+                     "payments.currency",
+                     "server.public_url",
+                     "payments.stripe_publishable_key",
+                     "server.trusted_proxies"};
   for (const char* key : {"sk_live_1", "rk_live_1", "sk_1"}) {
     Deployment shop;
     shop.secrets.stripe_key = key;
@@ -93,6 +100,22 @@ TEST_CASE("the facts alone make a live shop with approval and secure cookies") {
   CHECK(shop.config.has_secure_cookies());
 }
 
+TEST_CASE("a live shop that terminates TLS needs no proxy") {
+  Deployment shop = live_shop();
+  shop.config.server.trusted_proxies.clear();
+  shop.config.tls.cert = "cert.pem";
+  CHECK(shop.refused().empty());
+}
+
+TEST_CASE("a live shop with payouts may choose a fee of 0") {
+  const Config chosen =
+      parse_config("payments = {connect = true, platform_fee_basis_points = 0}", "a.toml").value();
+  Deployment shop = live_shop();
+  shop.config.payments.connect = true;
+  shop.config.has_chosen_fee = chosen.has_chosen_fee;
+  CHECK(shop.refused().empty());
+}
+
 TEST_CASE("a live shop refuses each unsafe fact by its name, and shows no secret") {
   using Change = std::function<void(Config&, Secrets&)>;
   const std::vector<std::pair<std::string, Change>> table{
@@ -105,6 +128,9 @@ TEST_CASE("a live shop refuses each unsafe fact by its name, and shows no secret
       {"server.profile", [](Config& c, Secrets&) { c.server.profile = "demo"; }},
       {"server.profile", [](Config& c, Secrets&) { c.server.profile = "rehearsal"; }},
       {"server.public_url", [](Config& c, Secrets&) { c.server.public_url = "http://a.example"; }},
+      {"server.trusted_proxies", [](Config& c, Secrets&) { c.server.trusted_proxies.clear(); }},
+      {"payments.platform_fee_basis_points",
+       [](Config& c, Secrets&) { c.payments.connect = true; }},
       {"mail.enabled", [](Config& c, Secrets&) { c.mail.enabled = false; }},
       {"payments.gateway", [](Config& c, Secrets&) { c.payments.gateway = "sandbox"; }},
       {"payments.stripe_base_url",

@@ -142,7 +142,7 @@ class Guards(WithOperators, LiveShop):
 
 class Payouts(LiveShop):
     def test_proceeds_are_held_and_stay_listed_after_connect_is_switched_off(self):
-        self.restart({"payments.connect": "true"})
+        self.restart({"payments.connect": "true", "payments.platform_fee_basis_points": "0"})
         ann, ben = self.member(), self.member()
         self.people = [self.seller, self.operator, ann, ben]
         for person in self.people:
@@ -182,7 +182,7 @@ class Starts(LiveShop):
         self.assertEqual(set(re.findall(r"(?:environment|settings): ([\w.]+)", refusal)), {
             "JWT_KEY", "USHER_DATA_KEY", "STRIPE_WEBHOOK_SECRET", "archive.url", "mail.from",
             "mail.smtp_url", "payments.currency", "payments.stripe_publishable_key",
-            "server.public_url"})
+            "server.public_url", "server.trusted_proxies"})
         self.assertFalse((self.program.folder / "new").exists())
 
     def test_a_key_that_stripe_refuses_stops_the_start(self):
