@@ -35,8 +35,8 @@ std::optional<std::vector<AggregateRow<A>>> first_rows(Journals journals, View v
   const RowQuery query{static_cast<std::uint8_t>(view), prefix, {}, direction};
   const PageRequest first{zone_rows_max, {}};
   std::map<std::string, AggregateRow<A>> by_key;
-  for (ShardNumber shard = 0; shard < journals.size(); ++shard) {
-    const ShardSet only{shard};
+  for (std::size_t shard = 0; shard < journals.size(); ++shard) {
+    const ShardSet only{static_cast<ShardNumber>(shard)};
     std::vector<ShardScan::Entry> entries;
     auto page = read_view_page<A, AggregateRow<A>>(*journals[shard], query, first, {only, entries});
     if (!page) return std::nullopt;
