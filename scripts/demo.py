@@ -1,21 +1,27 @@
 """Fills a new shop with shows and a season. Reads the output of `usher serve` and passes it on."""
 import datetime
+import email
+import email.policy
 import json
 import os
 import random
+import re
 import secrets
 import signal
 import subprocess
 import sys
+import time
 import urllib.error
 import urllib.request
 from operator import itemgetter
+from pathlib import Path
 from typing import Any
 
 from demo_posters import logo, poster
 
 SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@example.com"
 PASSWORD = "demo-password"
+MAIL = Path("data-mail")
 ANNOUNCEMENT = "Usher serves "
 LAST_STARTUP_LINE = "Try: "
 THEATRE = {"venue": "Riverside Theatre", "timeZone": "Europe/London",
@@ -47,13 +53,28 @@ class Caller:
 
 
 class User(Caller):
-    def __init__(self, address: str, email: str) -> None:
+    def __init__(self, address: str, mailbox: str) -> None:
         super().__init__(address)
-        credentials = {"email": email, "password": PASSWORD}
+        credentials = {"email": mailbox, "password": PASSWORD}
+        earlier = set(MAIL.glob("*.eml"))
         try:
             self.call("POST", "/users/signup", credentials)
         except urllib.error.HTTPError:
             self.call("POST", "/users/signin", credentials)
+        else:
+            self.confirm(mailbox, earlier)
+
+    def confirm(self, mailbox: str, earlier: set[Path]) -> None:
+        """Follows the sign-up's link. Gives up if the mail goes elsewhere."""
+        for _ in range(30):
+            for file in set(MAIL.glob("*.eml")) - earlier:
+                mail = email.message_from_bytes(file.read_bytes(), policy=email.policy.default)
+                text = b"".join(part.get_payload(decode=True) or b"" for part in mail.walk())
+                link = re.search(rb"/auth/confirm#token=(\w+)", text)
+                if link and mail["To"] == mailbox:
+                    self.call("POST", "/users/confirmation/complete", {"token": link[1].decode()})
+                    return
+            time.sleep(0.1)
 
 
 def theatre() -> str:

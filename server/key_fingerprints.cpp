@@ -63,7 +63,7 @@ bool KeyFingerprints::Variable::continues(std::string remembered) const {
   return true;
 }
 
-std::string KeyFingerprints::unannounced_changes(const Journal& journal) const {
+std::string KeyFingerprints::unannounced_changes(const Journal* journal) const {
   std::string changes;
   for (const Variable& variable : variables_) {
     const auto file = key_fingerprints::file_of(data_, variable.name);
@@ -72,8 +72,8 @@ std::string KeyFingerprints::unannounced_changes(const Journal& journal) const {
       return "cannot read " + file.string();
     // A restored directory and one of 0.5.0 have no fingerprints, but the store tests the data key.
     const bool is_same = in ? variable.continues(key_fingerprints::text_of(in))
-                            : variable.name != "USHER_DATA_KEY" ||
-                                  KeyRing::opens_stored_keys(journal, variable.keys);
+                            : variable.name != "USHER_DATA_KEY" || !journal ||
+                                  KeyRing::opens_stored_keys(*journal, variable.keys);
     if (is_same) continue;
     changes += std::format(
         "{0}{1} lacks the key that {2} was served with. Put that key back. If the change is "

@@ -25,7 +25,8 @@ class KeyFingerprints {
                   const std::string& session_key);
 
   // One line for each key that has changed without an announcement. Empty if the node may start.
-  [[nodiscard]] std::string unannounced_changes(const Journal& journal) const;
+  // Without the journal, only the fingerprints are compared.
+  [[nodiscard]] std::string unannounced_changes(const Journal* journal) const;
   // Stores the present keys' fingerprints, which ends an announcement.
   [[nodiscard]] tl::expected<void, std::string> remember() const;
 

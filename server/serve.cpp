@@ -165,6 +165,14 @@ tl::expected<void, std::string> check_directory(const ServeArguments& arguments)
   return {};
 }
 
+// For --check, which neither opens the store nor generates a development key.
+std::string changed_keys(const std::filesystem::path& data, const Secrets& secrets) {
+  std::string development_key;
+  std::getline(std::ifstream{data / "jwt_key"}, development_key);
+  const KeyFingerprints fingerprints{data, secrets, secrets.jwt_key.value_or(development_key)};
+  return fingerprints.unannounced_changes(nullptr);
+}
+
 // A shop must be able to open its doors while Stripe is down, so only a refusal stops the start.
 bool is_stripe_key_refused(const Config& config, const Secrets& secrets) {
   if (!config.payments.uses_stripe()) return false;
@@ -273,7 +281,10 @@ int serve(const ServeArguments& arguments) {
   if (is_stripe_key_refused(config, checked->secrets))
     return fail("Stripe refuses STRIPE_KEY: set it to the secret key from Stripe's dashboard",
                 exit_usage);
+  if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
   if (arguments.only_checks) {
+    if (const auto changed = changed_keys(arguments.data, checked->secrets); !changed.empty())
+      return fail(changed, exit_usage);
     log::stop();
     return print_only("The settings and secrets are complete.\n");
   }
@@ -281,7 +292,6 @@ int serve(const ServeArguments& arguments) {
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
   if (!config.archive.url.empty() && checked->secrets.data_keys.empty())
     log::warn("USHER_DATA_KEY is not set: whoever gets a backup or the archive can forge tickets");
-  if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
   const bool is_alone = !config.cluster.is_on();
   const WallClock wall_clock;
@@ -291,7 +301,7 @@ int serve(const ServeArguments& arguments) {
   const auto open = open_shop(*checked, clock, arguments.data, unfinished);
   if (!open) return fail(open.error());
   const KeyFingerprints fingerprints{arguments.data, checked->secrets, open->key};
-  if (const auto changed = fingerprints.unannounced_changes(*open->journal); !changed.empty())
+  if (const auto changed = fingerprints.unannounced_changes(open->journal.get()); !changed.empty())
     return fail(changed, exit_usage);
   look_at_clock(clock, *open->journal);
   const auto gateway = make_gateway(config, checked->secrets);

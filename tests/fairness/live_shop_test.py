@@ -205,7 +205,10 @@ class Starts(LiveShop):
             with self.subTest(name):
                 data, other = f"changed_{name}", {name: KEYS[name] + "_2"}
                 self.serve(data)
-                self.assertIn(f"--new-key {name}", self.refusal(data=data, **other))
+                for check in (), ("--check",):
+                    refusal = self.refusal(None, *check, data=data, **other)
+                    self.assertIn(f"--new-key {name}", refusal)
+                    self.assertEqual(refusal.count("--new-key"), 1)
                 self.serve(data)
                 self.program.run("announce", data, "--new-key", name)
                 self.serve(data, **other)
@@ -235,7 +238,8 @@ class Starts(LiveShop):
     def test_a_missing_store_stops_the_start_until_it_is_announced(self):
         self.serve("lost")
         shutil.rmtree(self.program.folder / "lost")
-        self.assertIn("usher announce lost --empty", self.refusal(data="lost"))
+        for check in (), ("--check",):
+            self.assertIn("usher announce lost --empty", self.refusal(None, *check, data="lost"))
         self.program.run("announce", "lost", "--empty")
         self.serve("lost")
 
