@@ -324,6 +324,7 @@ struct QueryNumber {
     documents_by_rate = 80,
     local_months = 81,
     venue_lines = 82,
+    oldest_shows_of_seller = 83,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

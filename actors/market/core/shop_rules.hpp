@@ -20,7 +20,7 @@ struct ShopRules {
   // After the show; 0: until the buyer is erased.
   DurationMs answers_kept_ms = DurationMs{365} * 86'400'000;
   bool is_venue = false;  // only operators found organisations; it implies sellers_need_approval
-  std::optional<CardCost> resale_cost = {};  // for a venue whose gateway charges fees
+  std::optional<CardCost> resale_cost = {};  // if the gateway charges fees
 
   [[nodiscard]] bool limits_holds() const {
     return unpaid_places_max != 0 || repeated_holds_max != 0;

@@ -166,7 +166,7 @@ struct OfSeller {
 };
 
 struct OldestOfSeller {
-  static constexpr QueryId id = QueryNumber::venue_lines + 1;
+  static constexpr QueryId id = QueryNumber::oldest_shows_of_seller;
   using Item = ShowRow;
   UserId seller;
   PageRequest page;

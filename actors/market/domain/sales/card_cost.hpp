@@ -1,5 +1,6 @@
-// What a venue keeps from a reseller's refund to pay for the new buyer's card payment. The gateway
-// returns no fee with that refund, so the venue would otherwise pay twice for one ticket.
+// What a shop without payouts keeps from a reseller's refund to pay for the new buyer's card
+// payment. The gateway returns no fee with that refund, so the shop would otherwise pay twice for
+// one ticket.
 #pragma once
 
 #include <algorithm>
