@@ -281,8 +281,8 @@ int serve(const ServeArguments& arguments) {
   if (is_stripe_key_refused(config, checked->secrets))
     return fail("Stripe refuses STRIPE_KEY: set it to the secret key from Stripe's dashboard",
                 exit_usage);
-  if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
   if (arguments.only_checks) {
+    if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
     if (const auto changed = changed_keys(arguments.data, checked->secrets); !changed.empty())
       return fail(changed, exit_usage);
     log::stop();
@@ -292,6 +292,7 @@ int serve(const ServeArguments& arguments) {
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
   if (!config.archive.url.empty() && checked->secrets.data_keys.empty())
     log::warn("USHER_DATA_KEY is not set: whoever gets a backup or the archive can forge tickets");
+  if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
   const bool is_alone = !config.cluster.is_on();
   const WallClock wall_clock;
