@@ -10124,7 +10124,7 @@ components:
                 type: string
                 enum: [sale_without_charge, charge_without_sale, unknown_payment, open_intent,
                        amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly,
-                       balance_mismatch]
+                       balance_mismatch, refund_returned]
               orderId: {$ref: '#/components/schemas/Id'}
               paymentId: {$ref: '#/components/schemas/Id', description: "For a payout, which has no order, the payout's ID."}
               gatewayId: {type: string}

@@ -201,6 +201,9 @@ void add_stuck_money(const Shop& shop, http::HealthList& list) {
   add(shop.value("usher_tickets_stranded") > 0, "stranded", failed,
       "Some tickets came back to accounts that are closed.",
       "The tab Money of the operator's page lists them. Refund each one.");
+  add(shop.value("usher_reconcile_differences") > 0, "differences", failed,
+      "The last reconciliation with Stripe found differences that it could not repair.",
+      "`usher payments reconcile` lists them. See docs/reference/payments.md.");
   add(shop.value("usher_ledger_payee_debts") > 0, "debts", warning,
       "Some payees owe the shop money.",
       "Their later proceeds pay it. The tab Money of the operator's page lists the debts.");

@@ -114,6 +114,25 @@ TEST_CASE_FIXTURE(Sale, "a refund must be on both sides with the same status") {
   CHECK(differences() == "refund_mismatch");
 }
 
+TEST_CASE_FIXTURE(Sale, "a dashboard refund that the bank returned is listed until it is repeated") {
+  constexpr Money part{500};
+  const auto refund = [&](Refund::Status status, TimeMs at) {
+    auto& record = add(Kind::refund, part);
+    record.refund_status = status;
+    payment.refunds.push_back({.origin = Refund::Origin::dashboard,
+                               .status = status,
+                               .amount = part,
+                               .reference = record.id,
+                               .at = at});
+  };
+  refund(Refund::Status::succeeded, 6'000);
+  CHECK(differences() == "");
+  refund(Refund::Status::failed, 7'000);
+  CHECK(differences() == "refund_returned");
+  refund(Refund::Status::pending, 8'000);
+  CHECK(differences() == "");
+}
+
 TEST_CASE_FIXTURE(Sale, "the seller's transfer must exist, and be reversed after a lost dispute") {
   payment.terms.destination = "acct_1";
   CHECK(differences() == "transfer_mismatch");

@@ -91,6 +91,15 @@ struct PaymentComparison {
                  (payment.books && payment.has_charge() ? "; it is a recorded debt" : ""));
   }
 
+  // Such a refund took no ticket back, so it leaves no debt, and Usher does not repeat it.
+  [[nodiscard]] bool is_missed(const Refund& refund) const {
+    const auto makes_up = [&](const Refund& other) {
+      return other.is_accepted() && other.at >= refund.at;
+    };
+    return refund.origin == Refund::Origin::dashboard && refund.has_bounced() &&
+           refundable(order, payment) != Money{} && std::ranges::none_of(payment.refunds, makes_up);
+  }
+
   void check_refund(const GatewayRecord& record) const {
     if (payment.status != Status::captured) return;  // check_paid_charge covers these
     for (const Refund& refund : payment.refunds) {
@@ -103,6 +112,10 @@ struct PaymentComparison {
                "the refund is " + scope.both(record.amount, refund.amount));
       else if (refund.status != record.refund_status)
         report("refund_mismatch", record.id, "the refund has another status at the gateway");
+      else if (is_missed(refund))
+        report("refund_returned", record.id,
+               "the bank returned this refund of " + scope.text(refund.amount) +
+                   " from the dashboard, and the buyer has had no refund since");
       return;
     }
     report(
