@@ -1,5 +1,7 @@
 #include "server/data_directory.hpp"
 
+#include <sys/stat.h>
+
 #include <array>
 #include <fstream>
 #include <string_view>
@@ -58,6 +60,13 @@ bool is_in(const fs::path& inner, const fs::path& outer) {
   return !relative.empty() && *relative.begin() != "..";
 }
 
+bool archive_shares_disk(const std::string& url, const fs::path& data) {
+  constexpr std::string_view scheme = "file://";
+  struct stat of_archive{}, of_data{};
+  return url.starts_with(scheme) && ::stat(url.substr(scheme.size()).c_str(), &of_archive) == 0 &&
+         ::stat(data.c_str(), &of_data) == 0 && of_archive.st_dev == of_data.st_dev;
+}
+
 std::string why_no_backups(const fs::path& backups) {
   if (auto fault = fault_of_path(backups); !fault.empty()) return fault;
   std::error_code ignored;
@@ -94,7 +103,7 @@ std::string why_not_to_serve(const fs::path& data, bool expects_store, bool has_
            ", restart the node, and run `usher cluster replace` against another node, "
            "or `usher cluster add` if this one was removed (docs/operating/cluster.md)";
   return missing + ". Is the disk mounted? `usher restore` recreates the directory from a " +
-         "backup; to start an empty market, " + to_go_on;
+         "backup; to start an empty shop, " + to_go_on;
 }
 
 std::string forget_store(const fs::path& data) {

@@ -20,6 +20,9 @@ namespace usher::cli {
 
 [[nodiscard]] bool is_in(const std::filesystem::path& inner, const std::filesystem::path& outer);
 
+// Whether `url` is an archive in a directory on the file system of `data`.
+[[nodiscard]] bool archive_shares_disk(const std::string& url, const std::filesystem::path& data);
+
 // Why this can't be a folder of backups, whoever's; empty: it can, if only by being made.
 [[nodiscard]] std::string why_no_backups(const std::filesystem::path& backups);
 

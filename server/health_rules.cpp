@@ -125,6 +125,10 @@ Item copies(const Shop& shop) {
       return {"backup", failed,
               "The archive is failing or slow, and is " + time_text(age_s) + " behind.",
               "The node's log says why. Check that the service may write to archive.url."};
+    if (shop.config.is_live && !shop.config.cluster.is_on() &&
+        shop.value("usher_archive_shares_disk") > 0)
+      return {"backup", warning, "The archive is up to date, but on the same disk as the data.",
+              "Use a bucket or another disk, or copy the archive to another machine."};
     return {"backup", ok,
             age_s == 0 && shop.config.cluster.is_on() ? "The archive is not behind on this node."
                                                       : "The archive is up to date."};

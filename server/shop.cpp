@@ -20,6 +20,7 @@
 #include "server/archive_options.hpp"
 #include "server/certificate.hpp"
 #include "server/cluster_routes.hpp"
+#include "server/data_directory.hpp"
 #include "server/live_feed.hpp"
 #include "server/node_figures.hpp"
 #include "server/payment_figures.hpp"
@@ -205,6 +206,9 @@ std::vector<http::Figure> Shop::figures() const {
                  http::Figure::Kind::counter});
   all.push_back({"usher_archive_failing", "1 if this node's last round could not write the archive",
                  archiver_ && archiver_->is_failing() ? 1.0 : 0.0});
+  all.push_back({"usher_archive_shares_disk",
+                 "1 if the archive is a directory on the data directory's file system",
+                 archive_shares_disk(parts_.config.archive.url, parts_.data) ? 1.0 : 0.0});
   customers_.add_figures(all);
   return all;
 }

@@ -321,8 +321,9 @@ const std::vector<InitSetting>& init_settings() {
       {"mail.smtp_url", "--smtp", "Mail server, such as mail.example.com:587"},
       {"mail.smtp_user", "--smtp-user", "User name at the mail server, if it needs one", ""},
       {"mail.from", "--mail-from", "Sender of the shop's mail", ""},
-      {"archive.url", "--archive", "Directory or bucket (s3://BUCKET/PREFIX) for the archive",
-       init_steps::package_archive},
+      {"archive.url", "--archive",
+       "Place for the archive, which must outlive this disk: a bucket (s3://BUCKET/PREFIX), or "
+       "/var/lib/usher.archive if you mount another disk there"},
       {"payments.stripe_publishable_key", "--stripe-publishable-key",
        "Stripe's publishable key, pk_live_..."}};
   return all;

@@ -114,7 +114,8 @@ TEST_CASE_FIXTURE(Sale, "a refund must be on both sides with the same status") {
   CHECK(differences() == "refund_mismatch");
 }
 
-TEST_CASE_FIXTURE(Sale, "a dashboard refund that the bank returned is listed until it is repeated") {
+TEST_CASE_FIXTURE(Sale,
+                  "a dashboard refund that the bank returned is listed until it is repeated") {
   constexpr Money part{500};
   const auto refund = [&](Refund::Status status, TimeMs at) {
     auto& record = add(Kind::refund, part);

@@ -55,6 +55,12 @@ class Guards(WithOperators, LiveShop):
                           for each in (ann, squatter)],
                          ["403 invitation_for_another", "403 address_unconfirmed"])
 
+    def test_an_archive_on_the_same_disk_is_not_called_safe(self):
+        backup, = [each for each in self.node.get("/api/admin/health", OPERATOR).json
+                   if each["name"] == "backup"]
+        self.assertEqual(backup["status"], "warning")
+        self.assertIn("same disk", backup["text"])
+
     def test_the_metrics_need_the_operator_token(self):
         self.node.call("GET", "/metrics", expect=401)
         self.node.call("GET", "/metrics", headers=self.seller.headers, expect=401)

@@ -67,7 +67,8 @@ async function succeeds(line: string, input?: string): Promise<string> {
 const unwell = (list: string) =>
   [...list.matchAll(/^(?:failed|warning) +(\w+)/gm)]
     .map(([, name]) => name)
-    .filter((name) => name !== 'disk');
+    .filter((name) => name !== 'disk')
+    .sort();
 const token = () =>
   /^USHER_OPERATOR_TOKEN=(\w+)$/m.exec(read('/etc/usher/environment').toString())?.[1] ?? '';
 const linkIn = (text: string) => /^https:\S+#token=\w+$/m.exec(text)?.[0] ?? '';
@@ -95,7 +96,7 @@ test('the guide’s five commands give a shop that lacks only its operator', asy
     `127.0.0.1:${inbox.port}`,
     '',
     '',
-    '',
+    '/var/lib/usher.archive',
     stripe.publishableKey,
     stripe.secretKey,
   ];
@@ -109,7 +110,7 @@ test('the guide’s five commands give a shop that lacks only its operator', asy
   await succeeds(start);
   await expect
     .poll(async () => unwell((await shell(doctor)).text), { timeout: 90_000, interval: 1_000 })
-    .toEqual(['operators']);
+    .toEqual(['backup', 'operators']); // the archive is on the same disk
   expect(
     (await fetch(`http://${host}/shows`, { redirect: 'manual' })).headers.get('Location'),
   ).toBe(`${url}/shows`);
@@ -191,7 +192,7 @@ test('the operator sets the shop up, and a guest gets tickets', async () => {
   await page.getByRole('link', { name: 'Back office' }).click();
   await sees(page, 'Coming dates');
   expect(await page.getByText('Set up your shop').count()).toBe(0);
-  expect(unwell((await shell('usher doctor')).text)).toEqual([]);
+  expect(unwell((await shell('usher doctor')).text)).toEqual(['backup']);
   expect(
     await succeeds(
       `USHER_OPERATOR_TOKEN=${token()} usher payments reconcile --node http://127.0.0.1:3000`,

@@ -53,6 +53,7 @@ async function server(options: StandInOptions = {}) {
     email: 'ann@theatre.test',
     currency: 'EUR',
     smtp: 'mail.theatre.test',
+    archive: '/var/lib/usher.archive',
     'stripe-publishable-key': stripe.publishableKey,
   };
   const init = (changes: object = {}, env: object = {}, more = ['--caddy', 'caddy']) =>

@@ -7332,7 +7332,7 @@ export interface components {
             error?: string;
             differences: {
                 /** @enum {string} */
-                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly" | "balance_mismatch";
+                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly" | "balance_mismatch" | "refund_returned";
                 orderId?: components["schemas"]["Id"];
                 /** @description For a payout, which has no order, the payout's ID. */
                 paymentId: components["schemas"]["Id"];
