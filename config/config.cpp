@@ -129,8 +129,10 @@ void read_table(const toml::table& table, std::string_view prefix, std::string_v
                         "was the default before 0.6.0; delete it to get " +
                             toml_value(*setting, Config{})});
       else if (!is_allowed)
-        errors.push_back({where, key, as_written(node),
-                          "allowed: " + setting->allowed() + hint_to_unquote(*setting, node)});
+        errors.push_back(
+            {where, key, as_written(node),
+             advice_on_retired(key + '=' + node.value_or(std::string{}))
+                 .value_or("allowed: " + setting->allowed() + hint_to_unquote(*setting, node))});
     } else if (const toml::table* section = node.as_table(); section && prefix.empty()) {
       bool is_known = key == retired_section;
       for (const Setting& each : settings()) is_known = is_known || each.section == key;

@@ -19,6 +19,7 @@ std::optional<std::string> advice_on_retired(std::string_view key) {
       {"auth.cookie_secure", "Cookies are Secure if server.public_url has https"},
       {"journal.append_queue_max", "Its name is now actors.asks_in_flight_max"},
       {"payments.amounts", course},
+      {"payments.gateway=stripe", no_charges},
       {"payments.gateway_key_life", no_charges},
       {"payments.hold_payouts", "Proceeds are always held"},
       {"payments.look_up_after", no_charges},

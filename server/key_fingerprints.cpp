@@ -75,10 +75,13 @@ std::string KeyFingerprints::unannounced_changes(const Journal* journal) const {
                             : variable.name != "USHER_DATA_KEY" || !journal ||
                                   KeyRing::opens_stored_keys(*journal, variable.keys);
     if (is_same) continue;
+    const bool is_unset =
+        variable.keys.empty() || (variable.name == "JWT_KEY" && variable.is_for_testing);
     changes += std::format(
-        "{0}{1} lacks the key that {2} was served with. Put that key back. If the change is "
+        "{0}{1} {3} the key that {2} was served with. Put that key back. If the change is "
         "intended, run `usher announce {2} --new-key {1}` first",
-        changes.empty() ? "" : "\n", variable.name, data_.string());
+        changes.empty() ? "" : "\n", variable.name, data_.string(),
+        is_unset ? "is not set, but must have" : "does not have");
   }
   return changes;
 }

@@ -165,7 +165,7 @@ tl::expected<void, std::string> check_directory(const ServeArguments& arguments)
   return {};
 }
 
-// For --check, which neither opens the store nor generates a development key.
+// Neither opens the store nor generates a development key, so a refusal leaves nothing behind.
 std::string changed_keys(const std::filesystem::path& data, const Secrets& secrets) {
   std::string development_key;
   std::getline(std::ifstream{data / "jwt_key"}, development_key);
@@ -264,7 +264,7 @@ int serve(const ServeArguments& arguments) {
   let_each_other_finish();
   Signals signals{arguments.config.server.shutdown_time_ms};  // the first thread
   const LogSettings& logged = arguments.config.log;
-  const bool is_json = logged.format == "json" && logged.level != "off";
+  const bool is_json = logged.format == "json" && logged.level != "off" && !arguments.only_checks;
   log::start(logged.level, is_json ? log::Format::json : log::Format::text);
   std::set_terminate(end_by_exception);
   // A collector of JSON reads nothing else. A person looks at the last line.
@@ -281,18 +281,17 @@ int serve(const ServeArguments& arguments) {
   if (is_stripe_key_refused(config, checked->secrets))
     return fail("Stripe refuses STRIPE_KEY: set it to the secret key from Stripe's dashboard",
                 exit_usage);
-  if (arguments.only_checks) {
-    if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
-    if (const auto changed = changed_keys(arguments.data, checked->secrets); !changed.empty())
-      return fail(changed, exit_usage);
-    log::stop();
-    return print_only("The settings and secrets are complete.\n");
-  }
-  log_start(arguments, checked->sized);
+  if (!arguments.only_checks) log_start(arguments, checked->sized);
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
   if (!config.archive.url.empty() && checked->secrets.data_keys.empty())
     log::warn("USHER_DATA_KEY is not set: whoever gets a backup or the archive can forge tickets");
   if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
+  if (const auto changed = changed_keys(arguments.data, checked->secrets); !changed.empty())
+    return fail(changed, exit_usage);
+  if (arguments.only_checks) {
+    log::stop();
+    return print_only("The settings and secrets are complete.\n");
+  }
 
   const bool is_alone = !config.cluster.is_on();
   const WallClock wall_clock;

@@ -41,7 +41,8 @@ Reply get_readiness(Context& context, const Request&) {
 // GET /metrics  ->  200 | 401
 Reply get_metrics(Context& context, const Request& request) {
   if (!context.options.metrics_are_public && !is_operator(context.options.auth, request))
-    co_return not_authorized();
+    co_return error_response(401,
+                             phrase("Not authorized. Send USHER_OPERATOR_TOKEN as a bearer token"));
   Response response;
   response.header("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
   response.header("Cache-Control", "no-store");

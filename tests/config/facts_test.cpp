@@ -210,4 +210,9 @@ TEST_CASE("a copied file is also told of its weak defaults, which are valid if c
             .contains("f:1: accounts.password_length_min = 4: was the default before 0.6.0"));
 }
 
+TEST_CASE("a removed value is told to be deleted") {
+  CHECK(to_text(parse_config(R"(payments.gateway = "stripe")", "f").error())
+            .contains("was removed in 0.6.0; delete it"));
+}
+
 }  // namespace facts_test

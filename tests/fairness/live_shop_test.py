@@ -225,6 +225,12 @@ class Starts(LiveShop):
         self.assertEqual(re.findall(r"--new-key (\w+)", refusal),
                          ["JWT_KEY", "USHER_DATA_KEY", "STRIPE_KEY"])
 
+    def test_a_refused_start_generates_no_session_key(self):
+        sandbox = dict.fromkeys(KEYS, "")
+        self.serve("keyed", {}, **sandbox | {"JWT_KEY": KEYS["JWT_KEY"]})
+        self.assertIn("JWT_KEY is not set", self.refusal({}, data="keyed", **sandbox))
+        self.assertFalse((self.program.folder / "keyed/jwt_key").exists())
+
     def test_going_live_and_adding_a_data_key_need_no_announcement(self):
         self.serve("grown", {"payments.currency": "eur"}, **dict.fromkeys(KEYS, ""))
         self.serve("grown", self.to_stripe | {"payments.currency": "eur"},

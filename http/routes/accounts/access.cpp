@@ -150,10 +150,9 @@ Response mail_is_off() {
 }
 
 Response address_is_unproved() {
-  return error_response(
-      403, code::address_unconfirmed,
-      phrase(
-          "Confirm your e-mail address first. Ask for a sign-in link, and open it on this device"));
+  return error_response(403, code::address_unconfirmed,
+                        phrase("Confirm your e-mail address first. Open the link in the "
+                               "confirmation mail or a new sign-in link on this device"));
 }
 
 Response link_is_invalid() {

@@ -88,7 +88,7 @@ function OwnHolds({ showId }: { showId: string }) {
     .filter((order) => order.showId === showId && !order.offer && (order.status === 'created' || order.status === 'awaiting:payment'))
     .map(({ id, tickets }) => (
       <Notice key={id} tone="good" title={t`You have reserved ${plural({ count: tickets?.length ?? 1 }, { one: '# ticket', other: '# tickets' })}`} actions={<ButtonLink to={`/orders/${id}`}>{t`Go to the order`}</ButtonLink>}>
-        {t`They are yours once you pay. Nobody else can buy them meanwhile, so they do not count as available below.`}
+        {t`They are yours once you complete the order. Nobody else can buy them meanwhile, so they do not count as available below.`}
       </Notice>
     ));
 }

@@ -16,7 +16,7 @@ import { byOrder, type DoorName, holderText, nameOn, notesOn, orderMatcher, read
 import { endsAccess, isExpired, isLockout, SavedLists } from './savedLists';
 
 const refusals = () => ({
-  malformed: t`This is not a ticket code, or it is incomplete`,
+  malformed: t`This is not a ticket code, or it is incomplete. For a reference or a name, use Look up.`,
   foreign: t`This code was not signed with a key that this scanner knows`,
   unchecked: t`The code cannot be checked now: the box office does not answer, and the offline list is not loaded`,
   forged: t`The code’s signature is not valid`,
