@@ -182,9 +182,10 @@ test.each(outcomes)('after a restore, the last mail about a resale whose money w
 test('a delayed mail that a resale stands is still sent, with what is withheld by then', async () => {
   const { inbox, mail } = await openInbox();
   const outage = { ...mail, 'mail.smtp_url': `smtp://127.0.0.1:${await freePort()}` };
-  const shop = await openShop({ settings: { ...with_payouts, ...outage } });
+  const shop = await openShop({ settings: { ...with_payouts, ...mail } });
   const { ledger } = shop.stripe;
   const { first, buy, resell } = await Parties.gather(shop);
+  await shop.restart({ settings: outage });
   const [reseller, bought] = [await addressOf(first), await buy(first)];
   const resale = await resell(bought);
   await (await shop.backUp())();
