@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::size_t debts_per_step_max = 100;
 constexpr int conflicts_max = 5;
+constexpr DurationMs late_transfer_ms_max = 600'000;  // so long a call may still be under way
 
 Task<Seen<Seller>> tell_payee(Invocation call, UserId payee, Seller::Command command,
                               std::optional<Version> if_version = {}) {
@@ -126,9 +127,11 @@ Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, b
   if (seller.state->payouts.value().step != step) co_return seller;
   const PayoutAccount* account = seller.state->account_in(call.market.ledger.gateway().mode());
   if (!account) co_return rejected_as(Rejection::seller_not_ready);
-  // If the gateway still completes a transfer that is dropped here, the next look-up posts it.
+  // While the gateway may still complete the transfer, the open step keeps its money from covering
+  // a refund. If it completes one that is dropped here, the next look-up posts it.
   if (!is_looked_up && step.kind == PayoutStep::Kind::transfer) {
     const auto blocked = co_await is_blocked(call, payee);
+    if (blocked && call.market.now() < step.id.made_at() + late_transfer_ms_max) co_return seller;
     if (blocked) co_return co_await tell_payee(call, payee, finished);
   }
   co_return co_await move_money(call, payee, account->id, step);
@@ -139,8 +142,8 @@ Task<bool> take_step(Invocation call, UserId payee, bool is_asked, bool& is_look
   const auto seller = co_await call.market.ledger.get_payee(payee, call.deadline());
   const Payouts before = seller.state->payouts.value_or(Payouts{});
   if (before.step) {
-    co_await finish_step(call, payee, *before.step, false);
-    co_return true;
+    const auto after = co_await finish_step(call, payee, *before.step, false);
+    co_return after.state->payouts.value().step != before.step;
   }
   auto position = co_await position_of_payee(call, payee, is_asked);
   PayeeStanding& standing = position.standing;
