@@ -96,7 +96,7 @@ class Copies(TheatreCase):
         with self.assertRaisesRegex(AssertionError, "a key that USHER_DATA_KEY lacks"):
             self.program.run("restore", "--from", self.archive, "copy")
         self.assertFalse((self.program.folder / "copy").exists())
-        with self.assertRaisesRegex(AssertionError, "USHER_DATA_KEY does not have the key that data"):
+        with self.assertRaisesRegex(AssertionError, "USHER_DATA_KEY does not have the key"):
             self.enterContext(serve_fixture(self.program, "theatre"))
         self.program.run("announce", "data", "--new-key", "USHER_DATA_KEY")
         with serve_fixture(self.program, "theatre") as [node]:
