@@ -51,10 +51,8 @@ RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& bod
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{problem(account.error())};
   }
-  complaints[0] = complaint_of(
-      code::unknown_account,
-      phrase("No account has this email address. Give the ticket away with a link instead"),
-      "email");
+  complaints[0] =
+      complaint_of(code::unknown_account, phrase("No account has this email address"), "email");
   co_return tl::unexpected{problem(complaints)};
 }
 
