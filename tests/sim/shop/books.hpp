@@ -30,6 +30,8 @@ inline constexpr Cents wine_price = 433;
 inline constexpr Cents wine_tax_percent = 25;
 inline constexpr Cents donation_amount = 555;
 
+inline constexpr Cents smallest_charge = 50;
+
 struct ShowFacts {
   ShowId id;
   UserId seller;
@@ -163,7 +165,8 @@ class JudgesBooks {
   using MailKey = std::tuple<MailKind, UserId, std::string>;  // with MailRequest::about
   static constexpr Cents fee_basis_points = 500;
 
-  JudgesBooks(const Bank& bank, PayoutMode payouts) : mode(payouts), bank_(bank) {}
+  JudgesBooks(const Bank& bank, PayoutMode payouts, bool with_card_fees)
+      : mode(payouts), has_card_fees(with_card_fees), bank_(bank) {}
 
   // ---- facts (holdings.cpp)
   void complete(Sale& sale, std::optional<PaymentId> payment);
@@ -179,11 +182,14 @@ class JudgesBooks {
   [[nodiscard]] Returned returned(const Sale& sale) const;
   [[nodiscard]] Cents owed_to_buyer(const Sale& sale) const;
   [[nodiscard]] Cents commission(Cents total, Cents gone_back) const;
+  // What the seller keeps at least of a resale that is paid by a refund.
+  [[nodiscard]] Cents card_cost(Cents price) const;
   [[nodiscard]] Cents frozen(const Sale& sale) const;
   [[nodiscard]] Cents staying(const Sale& sale) const;  // with the payee and the shop
   [[nodiscard]] Cents cover(const Sale& sale, const Line& line) const;
 
   const PayoutMode mode;
+  const bool has_card_fees;
   std::deque<ShowFacts> shows;
   std::map<OrderId, Sale> sales;
   std::deque<Seat> seats;

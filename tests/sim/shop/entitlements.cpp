@@ -55,6 +55,11 @@ Cents JudgesBooks::commission(Cents total, Cents gone_back) const {
   return fee - fee * gone_back / total;
 }
 
+// 4.5%, rounded up, and the smallest charge.
+Cents JudgesBooks::card_cost(Cents price) const {
+  return has_card_fees ? std::min(price, (price * 45 + 999) / 1'000 + smallest_charge) : 0;
+}
+
 // Nobody gets back more than they paid.
 Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
   if (sale.is_cancelled() || sale.is_lost) return sale.total();
@@ -67,8 +72,11 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
     Cents proceeds = 0;
-    if (line.resale && mode == PayoutMode::off)
-      proceeds = std::max<Cents>(0, line.resale->total() - (sale.show ? sale.show->resale_fee : 0));
+    if (line.resale && mode == PayoutMode::off) {
+      const Cents price = line.resale->total();
+      const Cents fee = std::max(card_cost(price), sale.show ? sale.show->resale_fee : 0);
+      proceeds = std::max<Cents>(0, price - fee);
+    }
     // A restore can complete the resale of a ticket that was then refunded in part.
     due += line.is_refunded || line.is_passed_on
                ? std::max(line.price - line.kept, std::min(proceeds, line.price))

@@ -114,6 +114,7 @@ Story resell(Shop& shop, Sale& any) {
   shop.expect(!resale->is_paid || !seat.is_used, "resales", "a used ticket was resold" + story);
   shop.expect(!resale->is_paid || !line.is_refunded, "resales",
               "a ticket was both refunded and resold" + story);
+  if (resale->is_paid && !by_payout && shop.books.has_card_fees) shop.count("card cost kept");
   seat.is_reserved = false;
   shop.books.undo_unpaid_resales(seat);
   shop.client.start(look_at_resales(shop, seat.ticket));

@@ -16,6 +16,8 @@ seed(debt_is_not_retried "const DurationMs after_refusal_ms" "if (BUG) return fa
 seed(resale_covers_nothing "return std::min(shortfall_of_line(" "if (BUG) return {}; RIGHT")
 seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")
 seed(used_resale_is_refunded "return Rejection::resale_used;" "if (!BUG) RIGHT")
+seed(resale_fee_is_refunded "resale.by_payout, at, resale.fee});"
+     "RIGHT if (BUG) ticket.resales.back().fee.reset();")
 seed(refund_has_no_credit_note "return due != invoiced_total(order)" "if (BUG) return false; RIGHT")
 
 # Payouts

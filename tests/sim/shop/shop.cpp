@@ -9,6 +9,9 @@ constexpr NodeNumber node_count = 4;  // and three replicas of each shard
 
 PayoutMode payout_mode_of(Seed seed) { return seed % 4 == 0 ? PayoutMode::off : PayoutMode::held; }
 
+// Only without them can a resale refund the whole of its reseller's payment.
+bool has_card_fees(Seed seed) { return seed % 16 != 12; }
+
 MarketOptions options_of(Seed seed) {
   MarketOptions options;
   options.attaches = true;  // mail
@@ -17,6 +20,7 @@ MarketOptions options_of(Seed seed) {
   options.let_go_after_ms = 2'000;
   options.challenge_ms = 3'000;
   options.rules.answers_kept_ms = 0;  // a run ends long before such a period
+  if (has_card_fees(seed)) options.rules.resale_cost = CardCost{Money{smallest_charge}};
   options.payouts = payout_mode_of(seed) != PayoutMode::off;
   options.payout_delay_ms = payout_delay_ms;
   options.fee_basis_points = JudgesBooks::fee_basis_points;
@@ -38,7 +42,7 @@ Shop::Shop(Seed from)
       has_webhooks(seed % 3 != 0),
       dice(~seed),
       bank(dice, [this] { return now(); }),
-      books(bank, payout_mode_of(seed)),
+      books(bank, payout_mode_of(seed), has_card_fees(seed)),
       client({[this] { return now(); }, [this] { return market(); },
               [this](const std::string& what) { count(what); }}),
       options(options_of(seed)),

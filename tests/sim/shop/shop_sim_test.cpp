@@ -52,7 +52,7 @@ const std::vector<std::string> counted_cases{
     // holders
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
-    "mail ticket_reinstated", "resale listed", "resale not listed",
+    "mail ticket_reinstated", "resale listed", "resale not listed", "card cost kept",
     // payouts
     "transfer", "payout reversed", "reversal refused", "released early",
     // baskets
@@ -217,6 +217,7 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
                               {"first_scan_is_ignored", "door", 1},
                               {"dispute_allows_resale", "resales", 1},
                               {"used_resale_is_refunded", "used resales", 13},
+                              {"resale_fee_is_refunded", "ledger", 4},
                               {"refund_has_no_credit_note", "invoices", 1},
                               // the two-phase commit of a basket
                               {"abort_ends_any_attempt", "baskets", 5},

@@ -105,7 +105,9 @@ Cents Theatre::granted(const Purchase& order, const Place& place) const {
   if (order.is_cancelled()) return place.price;
   if (const Source* exchange = order.exchange_of(place)) return place.price - exchange->fee;
   if (place.resale && place.resale->is_paid())
-    return shop_.mode == PayoutMode::off ? place.resale->total : 0;
+    return shop_.mode == PayoutMode::off
+               ? place.resale->total - shop_.card_cost(place.resale->total)
+               : 0;
   return place.is_refunded ? place.price : 0;
 }
 
