@@ -15,6 +15,10 @@ Story compare_stranded_tickets(Shop& shop);
 void compare_mail(Shop& shop);
 void expect_no_reminders(Shop& shop);
 
+// ---- judge_door.cpp
+// Admits every unused ticket of a show, and leaves the books as they are.
+Story try_entry_times(Shop& shop);
+
 // ---- judge_money.cpp; each reports its first difference, because the shop may still be at work
 // The ledger's totals and lists, which must be right even while debts and disputes are open.
 Story compare_ledger(Shop& shop, Finding& difference);

@@ -29,6 +29,7 @@ seed(blocked_payee_is_paid "standing.is_blocked ||" "(standing.is_blocked && !BU
 seed(any_code_admits "ticket.valid_code() != check_in.code" "!BUG && RIGHT")
 seed(first_scan_is_ignored "ticket.admission_on(day) || ticket.was_admitted_by"
      "(ticket.admission_on(day) && !BUG) || ticket.was_admitted_by")
+seed(any_time_admits "!times->allowed.contains(check_in.scan.at)" "!BUG && RIGHT")
 seed(dispute_allows_resale "return Ticket::Restriction::dispute;" "if (!BUG) RIGHT")
 
 # Baskets. seeded_basket_bugs.cmake has the bugs in their use cases.

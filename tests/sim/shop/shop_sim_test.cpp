@@ -53,6 +53,8 @@ const std::vector<std::string> counted_cases{
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
     "mail ticket_reinstated", "resale listed", "resale not listed", "card cost kept",
+    // the door
+    "outside_entry_time", "admitted late", "admitted just in time",
     // payouts
     "transfer", "payout reversed", "reversal refused", "released early",
     // baskets
@@ -215,6 +217,7 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
                               {"blocked_payee_is_paid", "blocks", 9},
                               {"any_code_admits", "door", 1},
                               {"first_scan_is_ignored", "door", 1},
+                              {"any_time_admits", "entry times", 1},
                               {"dispute_allows_resale", "resales", 1},
                               {"used_resale_is_refunded", "used resales", 13},
                               {"resale_fee_is_refunded", "ledger", 4},
