@@ -16,6 +16,7 @@ void compare_mail(Shop& shop);
 void expect_no_reminders(Shop& shop);
 
 // ---- judge_door.cpp
+Story compare_shown_answers(Shop& shop);
 // Admits every unused ticket of a show, and leaves the books as they are.
 Story try_entry_times(Shop& shop);
 

@@ -1,6 +1,7 @@
 // When a ticket admits, and what staff learn about its holder.
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -63,7 +64,82 @@ Story scan_outside_and_inside(Shop& shop, const Seat& seat, ShowSummary show) {
   co_return Done{};
 }
 
+enum class ReadAs : std::uint8_t { stored, seller, door };
+
+Task<std::map<OrderId, Order::State>> paid_orders(Invocation call, ShowId show, ReadAs reader) {
+  std::map<OrderId, Order::State> orders;
+  PageRequest wanted{50, {}};
+  do {
+    auto page = co_await call.market.ledger.paid_orders_of(show, wanted);
+    if (reader == ReadAs::seller) page.rows = co_await with_own_answers(call, page.rows);
+    if (reader == ReadAs::door) page.rows = co_await as_seen_at_door(call, page.rows);
+    for (const OrderRow& row : page.rows) orders.emplace(row.id, row.state);
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return orders;
+}
+
+bool has_other_holder(const Sale& sale, const Line& line) {
+  return line.resale != nullptr || (!line.has_ended && line.seat->holder != sale.buyer);
+}
+
+bool has_never_changed_hands(const Line& line) {
+  return JudgesBooks::admits(*line.seat) && line.seat->codes.size() == 1;
+}
+
+// A buyer answers for the order's first ticket, and the buyer of a resale answers nothing.
+void expect_own_answer(Shop& shop, Sale& sale, const Order::State& stored,
+                       const Order::State& shown) {
+  const auto given = stored.answers.value_or(Answers{}).given;
+  const auto read = shown.answers.value_or(Answers{}).given;
+  const Line& line = sale.lines.front();
+  const std::string of = " of order " + sale.id.hex() + shop.notes[sale.first().id];
+  if (sale.earlier || has_other_holder(sale, line)) {
+    shop.expect(read.empty(), "answers", "staff see a former holder's answer" + of);
+    if (!given.empty())
+      shop.count(line.resale ? "reseller's answer withheld" : "giver's answer withheld");
+  } else if (has_never_changed_hands(line)) {
+    shop.expect(read == given, "answers", "staff do not see the holder's answer" + of);
+    if (!given.empty()) shop.count("holder's answer shown");
+  }
+}
+
+// The door needs the buyer's name while there is a ticket or an extra to collect.
+void expect_own_name(Shop& shop, Sale& sale, const Order::State& stored,
+                     const Order::State& shown) {
+  if (stored.contact.value_or(Contact{}).name.empty()) return;
+  const std::string of = " of order " + sale.id.hex() + shop.notes[sale.first().id];
+  const auto is_gone = [&](const Line& line) {
+    return line.kind == Line::Kind::donation || has_other_holder(sale, line);
+  };
+  if (std::ranges::all_of(sale.lines, is_gone)) {
+    shop.expect(!shown.contact, "answers", "the door sees a former holder's name" + of);
+    shop.count("former holder's name withheld");
+  } else if (std::ranges::any_of(sale.lines, has_never_changed_hands)) {
+    shop.expect(shown.contact == stored.contact, "answers", "the door lacks the name" + of);
+  }
+}
+
 }  // namespace
+
+Story compare_shown_answers(Shop& shop) {
+  for (const ShowFacts& show : shop.books.shows) {
+    if (show.is_cancelled) continue;  // nobody holds its tickets
+    const auto stored =
+        co_await attempt(shop.client.call(show.seller, paid_orders, show.id, ReadAs::stored));
+    for (const ReadAs reader : {ReadAs::seller, ReadAs::door}) {
+      const auto shown =
+          co_await attempt(shop.client.call(show.seller, paid_orders, show.id, reader));
+      for (const auto& [id, order] : shown.value()) {
+        Sale& sale = shop.books.sales.at(id);
+        if (!sale.is_paid) continue;
+        expect_own_answer(shop, sale, stored.value().at(id), order);
+        if (reader == ReadAs::door) expect_own_name(shop, sale, stored->at(id), order);
+      }
+    }
+  }
+  co_return Done{};
+}
 
 Story try_entry_times(Shop& shop) {
   for (const ShowFacts& facts : shop.books.shows) {

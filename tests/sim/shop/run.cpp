@@ -212,6 +212,7 @@ void judge_tickets(Shop& shop) {
   await(shop, compare_season(shop));
   await(shop, compare_festival(shop));
   await(shop, compare_team(shop));
+  await(shop, compare_shown_answers(shop));
   await(shop, try_entry_times(shop));
   await(shop, try_every_code(shop));
   await(shop, theatre::compare_purchases(shop));

@@ -54,7 +54,8 @@ const std::vector<std::string> counted_cases{
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
     "mail ticket_reinstated", "resale listed", "resale not listed", "card cost kept",
     // the door
-    "outside_entry_time", "admitted late", "admitted just in time",
+    "outside_entry_time", "admitted late", "admitted just in time", "holder's answer shown",
+    "reseller's answer withheld",
     // payouts
     "transfer", "payout reversed", "reversal refused", "released early",
     // baskets
