@@ -51,6 +51,7 @@ class MovingCluster {
   void submit(NodeNumber node, NodeChange change);  // once, without waiting
   void command(const NodeChange& change);           // until it is committed
   [[nodiscard]] NodeChange new_node();
+  [[nodiscard]] MarketOptions& options() { return options_; }  // a node reads them when it starts
   [[nodiscard]] const Standing& metadata() const { return newest_; }
   [[nodiscard]] ReplicaSet running() const;
   [[nodiscard]] NodeNumber leader_of(ShardNumber shard) const;  // 0: none

@@ -83,7 +83,8 @@ struct Line {
   TicketId ticket;
   Cents price = 0;
   Seat* seat = nullptr;
-  Cents asking_price = 0;  // whenever this line is offered for resale
+  Cents asking_price = 0;             // whenever this line is offered for resale
+  bool is_offered_by_payout = false;  // by the latest offer
   Sale* resale = nullptr;
   bool was_resold = false;    // even if that was undone
   bool is_refunded = false;   // by name
@@ -105,6 +106,8 @@ struct Sale {
   std::vector<Line> lines = {};
   Sale* earlier = nullptr;  // of a resale
   UserId reseller = {};
+  bool by_payout = false;             // of a resale; otherwise a refund pays the reseller
+  PayoutMode mode = PayoutMode::off;  // of the shop, when it was placed and paid
   std::string code = {};
   bool is_at_counter = false;
   bool was_guests = false;    // until it joined the account of `buyer`
@@ -131,6 +134,11 @@ struct Sale {
   [[nodiscard]] Cents total() const;
   [[nodiscard]] Cents tax_percent_of(const Line& line) const;
   [[nodiscard]] Sale& first() { return earlier ? earlier->first() : *this; }
+  // A reseller's refund may come out of a payout, which this sale then replaces.
+  [[nodiscard]] bool pays_out() const {
+    return mode == PayoutMode::held || by_payout || (earlier != nullptr && earlier->pays_out());
+  }
+  [[nodiscard]] Cents commission(Cents gone_back) const;
   [[nodiscard]] Cents paid_back_at_counter() const;
   [[nodiscard]] Line& line_of(const TicketId& ticket);
   [[nodiscard]] bool is_cancelled() const { return show && show->is_cancelled; }
@@ -181,14 +189,14 @@ class JudgesBooks {
   [[nodiscard]] Entitlements entitlements(const Sale& sale) const;
   [[nodiscard]] Returned returned(const Sale& sale) const;
   [[nodiscard]] Cents owed_to_buyer(const Sale& sale) const;
-  [[nodiscard]] Cents commission(Cents total, Cents gone_back) const;
+  [[nodiscard]] Cents commission(Cents total, Cents gone_back) const;  // in the present mode
   // What the seller keeps at least of a resale that is paid by a refund.
   [[nodiscard]] Cents card_cost(Cents price) const;
   [[nodiscard]] Cents frozen(const Sale& sale) const;
   [[nodiscard]] Cents staying(const Sale& sale) const;  // with the payee and the shop
   [[nodiscard]] Cents cover(const Sale& sale, const Line& line) const;
 
-  const PayoutMode mode;
+  PayoutMode mode;  // at present
   const bool has_card_fees;
   std::deque<ShowFacts> shows;
   std::map<OrderId, Sale> sales;
@@ -199,7 +207,7 @@ class JudgesBooks {
 
  private:
   void follow_late_win(Sale& sale, Line& line);
-  void end(Sale& sale, Line& line) const;
+  static void end(Sale& sale, Line& line);
   [[nodiscard]] Cents due_to_buyer(const Sale& sale) const;
 
   const Bank& bank_;

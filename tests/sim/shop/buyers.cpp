@@ -80,6 +80,7 @@ void complete(Shop& shop, Sale& sale, std::optional<PaymentId> payment) {
 Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order, const std::string& code,
                   bool is_at_counter) {
   Sale& sale = shop.books.sales.emplace(id, Sale{id, order.buyer, {}}).first->second;
+  sale.mode = shop.books.mode;
   sale.code = code;
   sale.is_at_counter = is_at_counter;
   if (!order.show) {

@@ -4,6 +4,16 @@
 #include "tests/sim/shop/books.hpp"
 
 namespace usher::sim::shop {
+namespace {
+
+// Without Connect the settings allow no commission, even for a sale that is paid out.
+Cents commission_in(PayoutMode mode, Cents total, Cents gone_back) {
+  if (mode == PayoutMode::off || total == 0) return 0;
+  const Cents fee = total * JudgesBooks::fee_basis_points / 10'000;
+  return fee - fee * gone_back / total;
+}
+
+}  // namespace
 
 Returned returned_of(const Bank::Entry& charge) {
   Returned sums;
@@ -28,6 +38,8 @@ Cents Sale::tax_percent_of(const Line& line) const {
   return line.kind == Line::Kind::extra ? wine_tax_percent : show->tax_percent;
 }
 
+Cents Sale::commission(Cents gone_back) const { return commission_in(mode, total(), gone_back); }
+
 Cents Sale::paid_back_at_counter() const {
   Cents sum = 0;
   for (const Line& line : lines) sum += is_at_counter && line.is_refunded ? line.price : 0;
@@ -50,9 +62,7 @@ Returned JudgesBooks::returned(const Sale& sale) const {
 }
 
 Cents JudgesBooks::commission(Cents total, Cents gone_back) const {
-  if (mode == PayoutMode::off || total == 0) return 0;
-  const Cents fee = total * fee_basis_points / 10'000;
-  return fee - fee * gone_back / total;
+  return commission_in(mode, total, gone_back);
 }
 
 // 4.5%, rounded up, and the smallest charge.
@@ -72,7 +82,7 @@ Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
   Cents due = sale.refunded_amounts + returned(sale).unasked();
   for (const Line& line : sale.lines) {
     Cents proceeds = 0;
-    if (line.resale && mode == PayoutMode::off) {
+    if (line.resale && !line.resale->by_payout) {
       const Cents price = line.resale->total();
       const Cents fee = std::max(card_cost(price), sale.show ? sale.show->resale_fee : 0);
       proceeds = std::max<Cents>(0, price - fee);
@@ -94,7 +104,7 @@ Cents JudgesBooks::owed_to_buyer(const Sale& sale) const {
 // The proceeds of a line's resale make good its part of the sale's chargebacks. That part is in
 // proportion to the prices of the lines that are not refunded by name.
 Cents JudgesBooks::cover(const Sale& sale, const Line& line) const {
-  if (!line.resale || mode == PayoutMode::off || sale.is_cancelled()) return 0;
+  if (!line.resale || !line.resale->by_payout || sale.is_cancelled()) return 0;
   Cents before = 0;
   Cents all = 0;
   for (const Line& each : sale.lines) {
@@ -106,7 +116,7 @@ Cents JudgesBooks::cover(const Sale& sale, const Line& line) const {
   const Cents part = loss * (before + line.price) / all - loss * before / all;
   const Cents total = line.resale->total();
   const Cents stays = staying(*line.resale);
-  return std::min(part, stays - commission(total, total - stays));
+  return std::min(part, stays - line.resale->commission(total - stays));
 }
 
 Cents JudgesBooks::staying(const Sale& sale) const {
@@ -118,7 +128,7 @@ Cents JudgesBooks::staying(const Sale& sale) const {
 Entitlements JudgesBooks::entitlements(const Sale& sale) const {
   if (!sale.is_paid) return {};
   const Cents stays = staying(sale);
-  const Cents fee = sale.is_at_counter ? 0 : commission(sale.total(), sale.total() - stays);
+  const Cents fee = sale.is_at_counter ? 0 : sale.commission(sale.total() - stays);
   Cents withheld = 0;
   if (sale.earlier)
     if (const Line& line = sale.earlier->line_of(sale.lines.front().ticket); line.resale == &sale)
@@ -126,9 +136,9 @@ Entitlements JudgesBooks::entitlements(const Sale& sale) const {
   return {due_to_buyer(sale), stays - fee - withheld, fee};
 }
 
-// A disputed amount waits, and so do the proceeds of every later sale of its tickets.
+// A disputed amount waits, and so do the proceeds of every later sale that may have to cover it.
 Cents JudgesBooks::frozen(const Sale& sale) const {
-  for (const Sale* later = &sale; later->earlier; later = later->earlier) {
+  for (const Sale* later = &sale; later->by_payout; later = later->earlier) {
     if (later->earlier->line_of(sale.lines.front().ticket).resale != later) break;
     if (returned(*later->earlier).open > 0) return sale.total();
   }

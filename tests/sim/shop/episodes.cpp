@@ -25,6 +25,8 @@ std::vector<Choice> choices_for(Shop& shop, Sale& sale) {
   std::vector<Choice> choices{{come_to_the_door, 4}, {transfer_ticket, 2}, {give_by_link, 2}};
   if (sale.show) choices.push_back({give_address, 1});
   if (sale.show && sale.show->is_festival) choices.push_back({come_on_two_days, 3});
+  // Few whole orders would otherwise have other holders at the end of a run.
+  if (sale.show && shop.awaits_restart) choices.push_back({give_all_away, 6});
   if (order_of_guest(sale.buyer)) choices.push_back({add_to_account, 12});
   if (dispute && dispute->status != Dispute::Status::won) choices.push_back({decide_dispute, 12});
   if (is_owed) choices.push_back({press_for_debt, 6});
@@ -94,6 +96,12 @@ Story play(Shop& shop, Sale& sale, Episode episode) {
   }
   first.is_busy = false;
   co_return Done{};
+}
+
+void play_with_all(Shop& shop, Episode episode) {
+  for (Sale* first : shop.first_sales)
+    if (std::ranges::contains(choices_for(shop, *first), &resell, &Choice::episode))
+      shop.client.start(play(shop, *first, episode));
 }
 
 Story play_episode(Shop& shop) {

@@ -96,6 +96,11 @@ Story come_to_the_door(Shop& shop, Sale& sale) {
   co_return co_await shop.client.both(scan(shop, seat, one), scan(shop, seat, other));
 }
 
+Story give_all_away(Shop& shop, Sale& sale) {
+  for (const Line& line : sale.lines) co_await give(shop, *line.seat);
+  co_return Done{};
+}
+
 // Sometimes the old code is scanned at the same time. Only one of the two can succeed.
 Story transfer_ticket(Shop& shop, Sale& sale) {
   Seat& seat = *any_line(shop, sale).seat;

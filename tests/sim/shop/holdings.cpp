@@ -49,12 +49,11 @@ void JudgesBooks::complete(Sale& sale, std::optional<PaymentId> payment) {
 
 // Without payouts the shop has bought a resold ticket back, so it never returns to the reseller.
 // With them, even a voided resale is undone once its money goes back.
-void JudgesBooks::end(Sale& sale, Line& line) const {
-  const bool has_reseller = sale.earlier && mode != PayoutMode::off;
-  if (line.has_ended && !(line.is_voided && has_reseller)) return;
+void JudgesBooks::end(Sale& sale, Line& line) {
+  if (line.has_ended && !(line.is_voided && sale.by_payout)) return;
   line.has_ended = true;
   line.is_voided = false;
-  line.goes_back = has_reseller;
+  line.goes_back = sale.by_payout;
 }
 
 void JudgesBooks::refund_tickets(Sale& sale, const std::vector<TicketId>& tickets) {
@@ -70,8 +69,7 @@ void JudgesBooks::refund_tickets(Sale& sale, const std::vector<TicketId>& ticket
 void JudgesBooks::void_tickets(Sale& sale, const std::vector<TicketId>& tickets) {
   bool has_voided = false;
   // The void outlasts a chargeback, unless the ticket is on its way to a reseller.
-  const bool is_charged_back =
-      returned(sale).lost > 0 && (!sale.earlier || mode == PayoutMode::off);
+  const bool is_charged_back = returned(sale).lost > 0 && !sale.by_payout;
   for (Line& line : sale.lines) {
     const bool may_come_back =
         is_charged_back && !line.is_voided && !line.is_refunded && !line.is_passed_on;

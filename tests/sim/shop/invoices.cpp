@@ -44,8 +44,7 @@ void expect_numbers(Shop& shop, const UserId& seller, const std::vector<RatedDoc
 
 // A reseller who is paid by payout issues no invoice.
 void expect_billed(Shop& shop, Sale& sale, const Billed& billed) {
-  const bool is_billed = sale.is_paid && sale.show && sale.show->tax_percent > 0 &&
-                         (!sale.earlier || shop.books.mode == PayoutMode::off);
+  const bool is_billed = sale.is_paid && sale.show && sale.show->tax_percent > 0 && !sale.by_payout;
   const Cents right = is_billed ? shop.books.staying(sale) : 0;
   // The tax is exact if all stays. Otherwise it lies between those of the lines' rates.
   std::map<Cents, Cents> by_rate;

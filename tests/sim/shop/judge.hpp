@@ -19,6 +19,9 @@ void expect_no_reminders(Shop& shop);
 Story compare_shown_answers(Shop& shop);
 // Admits every unused ticket of a show, and leaves the books as they are.
 Story try_entry_times(Shop& shop);
+// In a live shop that has sold all its tickets for test money.
+Story try_test_tickets(Shop& shop);
+Story try_real_ticket(Shop& shop);
 
 // ---- judge_money.cpp; each reports its first difference, because the shop may still be at work
 // The ledger's totals and lists, which must be right even while debts and disputes are open.

@@ -9,6 +9,7 @@
 #include "actors/market/admission/own_answers.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
@@ -120,7 +121,73 @@ void expect_own_name(Shop& shop, Sale& sale, const Order::State& stored,
   }
 }
 
+Task<Seen<Ticket>> scan_at_any_time(Shop& shop, const Seat& seat) {
+  const UserId seller = seat.chain.front()->payee;
+  const Ticket::CheckIn scan{{seller}, seat.codes.back(), {shop.new_id<ScanId>()}};
+  return shop.client.call(seller, admit_ticket, seat.ticket, scan);
+}
+
+Task<PlacedOrder> order_ticket(Shop& shop, const UserId& buyer, const TicketId& ticket) {
+  OrderRequest wanted;
+  wanted.items.push_back({{}, 1, false, ticket});
+  return shop.client.call(buyer, request::order, wanted, DurationMs{20'000}, shop.new_key());
+}
+
+// The ticket may have an open offer from the time of the tests.
+Story try_test_ticket(Shop& shop, const Seat& seat, UserId buyer) {
+  Sale& sale = *seat.chain.back();
+  const std::string story = shop.notes[sale.first().id];
+  const auto scanned = co_await attempt(scan_at_any_time(shop, seat));
+  shop.expect(!scanned && is(scanned.error(), Rejection::ticket_void), "test money",
+              "the door did not refuse a test ticket" + story);
+  shop.count(sale.payment         ? "test ticket refused"
+             : sale.is_at_counter ? "test ticket of the box office refused"
+                                  : "free test ticket refused");
+
+  const Money price{sale.line_of(seat.ticket).price};
+  const bool by_payout = shop.books.mode != PayoutMode::off;
+  const auto offered = co_await attempt(
+      shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price, by_payout));
+  shop.expect(!offered, "test money", "a test ticket was offered for resale" + story);
+  if (!offered && is(offered.error(), Rejection::ticket_void))
+    shop.count("offer of a test ticket refused");
+
+  const auto placed = co_await attempt(order_ticket(shop, buyer, seat.ticket));
+  if (!placed) co_return Done{};
+  const PaymentAttempt wanted{placed->id, shop.new_id<PaymentId>(placed->id.slot()), "pm_visa",
+                              buyer.text, Client::step_ms};
+  const std::optional<OnceKey> no_key;
+  const auto paid = co_await attempt(shop.client.call(buyer, pay_once, wanted, no_key));
+  shop.expect(!paid && !shop.bank.ledger.contains(wanted.payment), "test money",
+              "a test ticket was resold for real money" + story);
+  if (!paid && is(paid.error(), Rejection::ticket_withdrawn))
+    shop.count("payment for a test ticket refused");
+  co_return Done{};
+}
+
 }  // namespace
+
+Story try_test_tickets(Shop& shop) {
+  for (const Seat& seat : shop.books.seats)
+    if (JudgesBooks::admits(seat))
+      shop.client.start(try_test_ticket(shop, seat, shop.any_person().id));
+  co_return Done{};
+}
+
+Story try_real_ticket(Shop& shop) {
+  shop.listings.clear();
+  while (shop.listings.empty()) co_await list_ticket(shop);
+  const UserId buyer = std::ranges::find_last_if(shop.people, &Person::is_active).front().id;
+  const auto placed = co_await attempt(order_ticket(shop, buyer, shop.listings.begin()->first));
+  co_await check_out(shop, placed.value().id);
+  const Sale& sale = shop.books.sales.at(placed->id);
+  if (!sale.is_paid) co_return Done{};
+  co_await compare_holders(shop, shop.books.sales.at(placed->id));
+  const auto scanned = co_await attempt(scan_at_any_time(shop, *sale.lines.front().seat));
+  shop.expect(scanned.has_value(), "test money", "the door refused a real ticket");
+  shop.count("real ticket admitted");
+  co_return Done{};
+}
 
 Story compare_shown_answers(Shop& shop) {
   for (const ShowFacts& show : shop.books.shows) {

@@ -209,7 +209,7 @@ void compare_parties(Shop& shop, Finding& difference) {
             sale.is_paid ? sale.total() - due.buyer : 0,
             shop.notes[sale.first().id] + (sale.is_cancelled() ? "\n  cancelled" : ""));
     shops += due.commission + sale.paid_by_hand;
-    (shop.books.mode == PayoutMode::off ? shops : payees[sale.payee]) += due.payee;
+    (sale.pays_out() ? payees[sale.payee] : shops) += due.payee;
   }
   for (const Person& person : shop.people)
     compare(difference, "parties", "what payee " + person.id.text + " has",

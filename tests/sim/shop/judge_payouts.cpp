@@ -43,9 +43,9 @@ Cents most_for(const Shop& shop, const UserId& payee, TimeMs known_before) {
     const Bank::Entry& charge = shop.bank.ledger.at(payment);
     if (shop.theatre.purchases.contains(charge.order)) continue;
     const Sale& sale = shop.books.sales.at(charge.order);
-    if (sale.payee != payee || !may_be_released(shop, sale, paid_at)) continue;
+    if (sale.payee != payee || !sale.pays_out() || !may_be_released(shop, sale, paid_at)) continue;
     const Cents refunded = refunded_unasked_by_operator(shop, sale, charge);
-    Cents share = sale.total() - refunded - shop.books.commission(sale.total(), refunded);
+    Cents share = sale.total() - refunded - sale.commission(refunded);
     if (sale.payment == payment && sale.frozen_at < known_before)
       share -= std::min({share, sale.frozen, shop.books.frozen(sale)});
     most += share;
@@ -74,6 +74,7 @@ void watch_payouts(Shop& shop) {
   shop.bank.on_transfer = [&shop](const UserId& payee, const PayoutId& step) {
     const TimeMs decided_at = drawn_at(step);
     if (shop.theatre.has_person(payee)) return theatre::judge_transfer(shop, payee, decided_at);
+    if (shop.books.mode == PayoutMode::off) shop.count("payout without Connect");
     const TimeMs known_before = shop.client.oldest_request_at(decided_at);
     expect_within(shop, payee, known_before, "payouts", "a transfer");
     for (const auto& [from, until] : shop.person(payee).blocks)

@@ -18,7 +18,7 @@ void forget(Shop& shop, Sale& sale) {
   if (line.resale != &sale) return;
   line.resale = nullptr;
   // The reseller has had a part of the price back, and gets the rest.
-  if (shop.books.mode == PayoutMode::off) line.is_refunded = true;
+  if (!sale.by_payout) line.is_refunded = true;
 }
 
 // Its payment had come too late, and was refunded. The restored shop still waited for it.
@@ -27,7 +27,7 @@ void revive(Shop& shop, Sale& sale, const PaymentId& payment) {
   sale.is_paid = true;
   sale.payment = payment;
   sale.refunded_amounts = sale.total();
-  if (!sale.earlier || shop.books.mode != PayoutMode::off) return;
+  if (!sale.earlier || sale.by_payout) return;
   sale.earlier->line_of(sale.lines.front().ticket).resale = &sale;
 }
 
@@ -40,7 +40,7 @@ bool has_gone_back(const Shop& shop, const Sale& sale, const Line& line) {
 bool stays_resold(const Shop& shop, const Line& line) {
   if (!line.resale) return false;
   const Line& next = line.resale->lines.front();
-  return shop.books.mode == PayoutMode::off || !has_gone_back(shop, *line.resale, next) ||
+  return !line.resale->by_payout || !has_gone_back(shop, *line.resale, next) ||
          stays_resold(shop, next);
 }
 
@@ -116,15 +116,14 @@ void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturne
     const bool is_told = losses == 1 || count(MailKind::refund, payer, id.hex()) > 0;
     shop.expect(losses <= 1 && (is_told || !unreturned.contains(*sale.payment)), "mail",
                 "there is not one mail to the buyer" + story);
-    const bool pays_reseller = sale.earlier && shop.books.mode != PayoutMode::off;
-    if (!pays_reseller)
+    if (!sale.by_payout)
       shop.expect(count(MailKind::sale_lost, sale.payee, id.hex()) == losses, "mail",
                   "there is not one mail to the seller" + story);
     if (const Dispute* dispute = latest_dispute(shop, sale);
         dispute && dispute->status == Dispute::Status::lost)
       shop.expect(count(MailKind::dispute_lost, sale.payee, id.hex()) > 0, "mail",
                   "there is no mail about the chargeback" + story);
-    const MailKind undoing = pays_reseller ? MailKind::resale_reverted : MailKind::resale_lost;
+    const MailKind undoing = sale.by_payout ? MailKind::resale_reverted : MailKind::resale_lost;
     if (sale.earlier)
       shop.expect(count(undoing, sale.reseller, sale.lines.front().ticket.hex()) > 0, "mail",
                   "there is no mail to the reseller" + story);
@@ -147,7 +146,7 @@ void expect_mail_for_later_appeals(Shop& shop, TimeMs until) {
     for (const Line& line : sale.lines) {
       if (is_held_by(shop, sale, line).value_or(false) && !line.seat->was_used)
         expect(MailKind::tickets_restated, sale);
-      if (shop.books.mode != PayoutMode::off && stays_resold(shop, line) &&
+      if (stays_resold(shop, line) && line.resale->by_payout &&
           shop.books.entitlements(*line.resale).payee > 0)
         expect(MailKind::resale_restated, *line.resale);
     }

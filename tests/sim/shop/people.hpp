@@ -120,6 +120,8 @@ ReconciliationStatus reconcile_restored_shop(Shop& shop);
 Story play_episode(Shop& shop);
 using Episode = Story (*)(Shop&, Sale&);
 Story play(Shop& shop, Sale& sale, Episode episode);
+// Starts it with every first sale that allows a resale. None of them may be busy.
+void play_with_all(Shop& shop, Episode episode);
 
 // ---- refunds.cpp
 Story refund_tickets(Shop& shop, Sale& sale);
@@ -150,10 +152,12 @@ Story tell_shop(Shop& shop, Sale& sale, SyncTopic topic);
 // ---- holders.cpp and resales.cpp
 Story come_to_the_door(Shop& shop, Sale& sale);
 Story give_by_link(Shop& shop, Sale& sale);
+Story give_all_away(Shop& shop, Sale& sale);
 Story transfer_ticket(Shop& shop, Sale& sale);
 Story scan(Shop& shop, Seat& seat, CodeId code);
 Story take_scan_back(Shop& shop, const Seat& seat);  // leaves the books to the caller
 Story resell(Shop& shop, Sale& sale);
+Story leave_offer(Shop& shop, Sale& sale);
 [[nodiscard]] Line& any_line(Shop& shop, Sale& sale);
 
 // ---- guests.cpp

@@ -55,8 +55,7 @@ Story advance_debt(Shop& shop, Sale& sale) {
 RefundRequest refund_request(Shop& shop, const Sale& sale, std::vector<TicketId> tickets) {
   RefundRequest request{shop.new_id<RefundId>(), sale.payee, std::move(tickets),
                         !shop.dice.one_in(4)};
-  if ((sale.earlier && shop.books.mode != PayoutMode::off) || shop.dice.one_in(6) ||
-      !shop.person(sale.payee).is_active) {
+  if (sale.by_payout || shop.dice.one_in(6) || !shop.person(sale.payee).is_active) {
     request.seller.reset();
     shop.books.operator_refunds.insert(request.id);
   } else if (shop.books.owed_to_buyer(sale) == 0) {

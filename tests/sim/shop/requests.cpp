@@ -3,6 +3,7 @@
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_service.hpp"
@@ -73,6 +74,7 @@ Task<PlacedOrder> order(Invocation call, OrderRequest wanted, DurationMs hold_ms
 
 Task<PlacedOrder> sell(Invocation call, OrderRequest wanted, AtCounter counter, OnceKey key) {
   const auto checkout = co_await checkout_of(call, std::move(wanted), call.step_ms, key);
+  counter.mode = call.market.ledger.gateway().mode();
   co_return co_await sell_at_counter(call, checkout, counter);
 }
 

@@ -48,12 +48,14 @@ Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
     co_return Done{};
   }
   const UserId& reseller = line.seat->holder;
-  const UserId& payee = shop.books.mode == PayoutMode::off ? sale.payee : reseller;
+  const UserId& payee = line.is_offered_by_payout ? reseller : sale.payee;
   resale = &shop.books.sales.emplace(placed->id, Sale{placed->id, buyer.id, payee, sale.show})
                 .first->second;
   resale->lines.push_back({line.ticket, line.asking_price});
   resale->earlier = &sale;
   resale->reseller = reseller;
+  resale->by_payout = line.is_offered_by_payout;
+  resale->mode = shop.books.mode;
   line.seat->is_reserved = true;
   shop.note(*resale, "reserved from " + sale.id.hex());
   co_return Done{};
@@ -79,22 +81,64 @@ Story interlude(Shop& shop, Sale& sale, Seat& seat) {
   return shop.client.sleep(0);
 }
 
+bool can_offer(Shop& shop, const Line& line) {
+  const Seat& seat = *line.seat;
+  return JudgesBooks::admits(seat) && line.price > 0 && !order_of_guest(seat.holder) &&
+         shop.person(seat.holder).is_active;
+}
+
+// An offer from before Connect was switched is left as it is, and keeps its terms.
+Story offer_line(Shop& shop, Sale& sale, Line& line) {
+  const bool by_payout = shop.books.mode != PayoutMode::off;
+  if (line.asking_price != 0 && line.is_offered_by_payout != by_payout) {
+    const auto ticket =
+        co_await attempt(shop.client.call(the_operator, request::read_ticket, line.ticket));
+    if (ticket.value().state->resale) co_return Done{};
+    line.asking_price = 0;
+  }
+  if (line.asking_price == 0)
+    line.asking_price = shop.dice.between(line.price / 2 + 1, line.price * (by_payout ? 3 : 2) / 2);
+  line.is_offered_by_payout = by_payout;
+  const Money price{line.asking_price};
+  const UserId holder = line.seat->holder;
+  const auto offered = co_await attempt(
+      shop.client.call(holder, request::offer_resale, line.ticket, sale.id, price, by_payout));
+  // The refund would come out of another reseller's proceeds, or go to the card of the giver.
+  if (by_payout || (!sale.by_payout && holder == sale.buyer)) co_return Done{};
+  shop.expect(!offered, "resales",
+              "a refund cannot pay this reseller" + shop.notes[sale.first().id]);
+  if (!offered && is(offered.error(), Rejection::resale_closed))
+    shop.count(sale.by_payout ? "resale by refund after one by payout refused"
+                              : "resale of a gift refused");
+  co_return Done{};
+}
+
+void count_terms(Shop& shop, const Sale& resale) {
+  const bool has_connect = resale.mode == PayoutMode::held;
+  if (!resale.by_payout && shop.books.has_card_fees) shop.count("card cost kept");
+  if (resale.by_payout != has_connect)
+    shop.count(has_connect ? "offer by refund sold with Connect"
+                           : "offer by payout sold without Connect");
+  else if (!has_connect && resale.pays_out())
+    shop.count("payout replaced without Connect");
+}
+
 }  // namespace
+
+Story leave_offer(Shop& shop, Sale& any) {
+  const Seat& seat = *any_line(shop, any).seat;
+  Sale& sale = *seat.chain.back();
+  Line& line = sale.line_of(seat.ticket);
+  return can_offer(shop, line) ? offer_line(shop, sale, line) : shop.client.sleep(0);
+}
 
 Story resell(Shop& shop, Sale& any) {
   Seat& seat = *any_line(shop, any).seat;
   Sale& sale = *seat.chain.back();
   Line& line = sale.line_of(seat.ticket);
-  const bool by_payout = shop.books.mode != PayoutMode::off;
-  if (!JudgesBooks::admits(seat) || line.price == 0 || order_of_guest(seat.holder) ||
-      !shop.person(seat.holder).is_active)
-    co_return Done{};
-  if (line.asking_price == 0)
-    line.asking_price = shop.dice.between(line.price / 2 + 1, line.price * (by_payout ? 3 : 2) / 2);
-  const Money price{line.asking_price};
+  if (!can_offer(shop, line)) co_return Done{};
   const bool is_disputed = shop.books.returned(sale).open > 0;
-  co_await attempt(
-      shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price, by_payout));
+  co_await offer_line(shop, sale, line);
   if (shop.dice.one_in(8)) co_return co_await look_at_resales(shop, seat.ticket);  // it stays open
 
   Sale* resale = nullptr;
@@ -114,7 +158,7 @@ Story resell(Shop& shop, Sale& any) {
   shop.expect(!resale->is_paid || !seat.is_used, "resales", "a used ticket was resold" + story);
   shop.expect(!resale->is_paid || !line.is_refunded, "resales",
               "a ticket was both refunded and resold" + story);
-  if (resale->is_paid && !by_payout && shop.books.has_card_fees) shop.count("card cost kept");
+  if (resale->is_paid) count_terms(shop, *resale);
   seat.is_reserved = false;
   shop.books.undo_unpaid_resales(seat);
   shop.client.start(look_at_resales(shop, seat.ticket));

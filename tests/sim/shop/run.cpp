@@ -1,6 +1,7 @@
 #include "tests/sim/shop/run.hpp"
 
 #include <array>
+#include <span>
 
 #include "consensus/factory.hpp"
 #include "tests/sim/shop/judge.hpp"
@@ -12,6 +13,8 @@ namespace usher::sim::shop {
 namespace {
 
 constexpr int trading_ticks = 600;
+constexpr int ticks_before_restart = 160;
+constexpr int ticks_after_restart = 240;
 constexpr DurationMs patience_ms = 90'000;
 constexpr DurationMs retry_round_ms = 2'500;  // every reminder is repeated within this time
 constexpr DurationMs day_ms = 86'400'000;
@@ -44,9 +47,9 @@ constexpr std::array activities{Activity{go_shopping, 3},
                                 Activity{issue_invoices, 30},
                                 Activity{message_holders, 200},
                                 Activity{use_a_code_twice, 100},
-                                Activity{open_first_operator_links, 50},
-                                Activity{theatre::visit, 2},
-                                Activity{theatre::cancel_any_night, 900}};
+                                Activity{open_first_operator_links, 50}};
+constexpr std::array theatre_activities{Activity{theatre::visit, 2},
+                                        Activity{theatre::cancel_any_night, 900}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 
@@ -54,9 +57,13 @@ void pass(Shop& shop, DurationMs ms) {
   for (; ms > 0 && !has_ended(shop); ms -= MovingCluster::tick_ms) shop.tick();
 }
 
-void await_stories(Shop& shop) {
+void await_stories(Shop& shop, bool are_shows_left_on = false) {
+  const auto is_busy = [&] {
+    return shop.client.stories() > (are_shows_left_on ? shop.managed_shows : 0) ||
+           shop.bank.unfinished() > 0;
+  };
   const TimeMs end = shop.now() + patience_ms;
-  while (!has_ended(shop) && (shop.client.stories() > 0 || shop.bank.unfinished() > 0)) {
+  while (!has_ended(shop) && is_busy()) {
     if (shop.now() > end) {
       Finding stall{"progress", "somebody never got an answer"};
       for (const Sale* sale : shop.first_sales)
@@ -104,17 +111,25 @@ void disturb(Shop& shop) {
   }
 }
 
-void trade(Shop& shop) {
+Story manage_show(Shop& shop, bool is_seated) {
+  ++shop.managed_shows;
+  co_await put_on_show(shop, is_seated);
+  --shop.managed_shows;
+  co_return Done{};
+}
+
+void start_some(Shop& shop, std::span<const Activity> among) {
+  for (const Activity& activity : among)
+    if (shop.dice.one_in(activity.one_in)) shop.client.start(activity.story(shop));
+}
+
+void trade_under_faults(Shop& shop, int ticks, bool has_theatre) {
   Dice& dice = shop.dice;
-  shop.client.start(put_on_show(shop, /*is_seated=*/true));
-  shop.client.start(put_on_show(shop, /*is_seated=*/false));
-  for (int i = 0; i < 6; ++i) shop.client.start(list_ticket(shop));
-  pass(shop, 500);
   shop.bank.faults_one_in = 3 + dice.below(6);
-  for (int ticks = 0; ticks < trading_ticks && !has_ended(shop); ++ticks) {
+  for (; ticks > 0 && !has_ended(shop); --ticks) {
     if (dice.one_in(60)) disturb(shop);
-    for (const Activity& activity : activities)
-      if (dice.one_in(activity.one_in)) shop.client.start(activity.story(shop));
+    start_some(shop, activities);
+    if (has_theatre) start_some(shop, theatre_activities);
     const UserId payee =
         shop.people[dice.below(dice.one_in(2) ? seller_count : shop.people.size())].id;
     if (dice.one_in(15)) shop.bank.pay_out(payee);
@@ -122,10 +137,38 @@ void trade(Shop& shop) {
     if (dice.one_in(20) && shop.bank.lacks_funds()) shop.bank.top_up(5'000);
     shop.tick();
   }
-  shop.is_open = false;
   shop.bank.faults_one_in = 0;
   shop.bank.top_up(10'000'000);
   shop.cluster.heal();
+}
+
+void restart_all_nodes(Shop& shop) {
+  shop.cluster.crash(shop.cluster.running(), 200);
+  pass(shop, 500);
+  shop.awaits_restart = false;
+}
+
+void trade(Shop& shop, SettingsChange change) {
+  shop.client.start(manage_show(shop, /*is_seated=*/true));
+  shop.client.start(manage_show(shop, /*is_seated=*/false));
+  for (int i = 0; i < 6; ++i) shop.client.start(list_ticket(shop));
+  pass(shop, 500);
+  shop.awaits_restart = change != SettingsChange::none;
+  trade_under_faults(shop, shop.awaits_restart ? ticks_before_restart : trading_ticks,
+                     !shop.awaits_restart);
+  if (shop.awaits_restart) {
+    // Buyers finish first, so that the judge knows the settings of each payment.
+    await_stories(shop, /*are_shows_left_on=*/true);
+    if (!has_ended(shop)) play_with_all(shop, leave_offer);
+    await_stories(shop, /*are_shows_left_on=*/true);
+  }
+  if (change == SettingsChange::connect && !has_ended(shop)) {
+    shop.switch_connect();
+    restart_all_nodes(shop);
+    play_with_all(shop, resell);
+    trade_under_faults(shop, ticks_after_restart, /*has_theatre=*/false);
+  }
+  shop.is_open = false;
   await_stories(shop);
 }
 
@@ -299,8 +342,24 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   shop.restored->stop_and_verify(shop.cluster.findings);
 }
 
-Outcome play_seed(Seed seed) {
+// The judge's books do not tell test money from real money, so they are not compared.
+void go_live(Shop& shop) {
+  shop.bank.current_mode = PaymentMode::live;
+  restart_all_nodes(shop);
+  for (Person& person : shop.people) shop.client.start(unblock(shop, person));
+  await_stories(shop);
+  // A payout account belongs to one mode.
+  for (const Person& person : shop.people)
+    if (person.is_active) shop.client.start(sign_up(shop, person));
+  await_stories(shop);
+  await(shop, compare_shown_answers(shop));
+  await(shop, try_test_tickets(shop));
+  await(shop, try_real_ticket(shop));
+}
+
+Outcome play_seed(Seed seed, SettingsChange change) {
   Shop shop{seed};
+  if (change == SettingsChange::live_key) shop.bank.current_mode = PaymentMode::test;
   watch_payouts(shop);
   shop.client.run_what_is_due();
   await(shop, sign_everybody_up(shop));
@@ -309,7 +368,11 @@ Outcome play_seed(Seed seed) {
   await(shop, theatre::open_theatre(shop));
   const TimeMs until =
       shop.now() + shop.dice.between(3'000, trading_ticks * MovingCluster::tick_ms);
-  if (!has_ended(shop)) trade(shop);
+  if (!has_ended(shop)) trade(shop, change);
+  if (change == SettingsChange::live_key) {
+    go_live(shop);
+    return {shop.cluster.findings.first(), shop.counts, shop.cluster.trace_hash(), {}};
+  }
   close_sales(shop);
   audit(shop, /*is_final=*/false);
   remove_obstacles(shop);
@@ -328,10 +391,10 @@ Outcome play_seed(Seed seed) {
 
 }  // namespace
 
-Outcome run_shop(Seed seed) {
+Outcome run_shop(Seed seed, SettingsChange change) {
   Outcome outcome;
   consensus::run_within_raft(usher::testing::built::raft_for_simulations,
-                             [&] { outcome = play_seed(seed); });
+                             [&] { outcome = play_seed(seed, change); });
   return outcome;
 }
 

@@ -20,7 +20,11 @@ struct Outcome {
   std::vector<std::shared_ptr<MemoryDisk>> disks;
 };
 
-// The seed also chooses the payouts: 0 modulo 4 has none, and the others hold them.
-[[nodiscard]] Outcome run_shop(test::Seed seed);
+// What the operator changes by restarting all nodes. A run with a change is shorter, and the
+// theatre sells nothing in it.
+enum class SettingsChange : std::uint8_t { none, connect, live_key };
+
+// The seed also chooses the payouts at the start: 0 modulo 4 has none, and the others hold them.
+[[nodiscard]] Outcome run_shop(test::Seed seed, SettingsChange change = SettingsChange::none);
 
 }  // namespace usher::sim::shop

@@ -12,6 +12,11 @@ PayoutMode payout_mode_of(Seed seed) { return seed % 4 == 0 ? PayoutMode::off : 
 // Only without them can a resale refund the whole of its reseller's payment.
 bool has_card_fees(Seed seed) { return seed % 16 != 12; }
 
+void set_payouts(MarketOptions& options, PayoutMode mode) {
+  options.payouts = mode != PayoutMode::off;
+  options.fee_basis_points = options.payouts ? JudgesBooks::fee_basis_points : 0;
+}
+
 MarketOptions options_of(Seed seed) {
   MarketOptions options;
   options.attaches = true;  // mail
@@ -21,9 +26,8 @@ MarketOptions options_of(Seed seed) {
   options.challenge_ms = 3'000;
   options.rules.answers_kept_ms = 0;  // a run ends long before such a period
   if (has_card_fees(seed)) options.rules.resale_cost = CardCost{Money{smallest_charge}};
-  options.payouts = payout_mode_of(seed) != PayoutMode::off;
+  set_payouts(options, payout_mode_of(seed));
   options.payout_delay_ms = payout_delay_ms;
-  options.fee_basis_points = JudgesBooks::fee_basis_points;
   options.recover_from_memory = seed % 3 != 1;
   if (seed % 5 == 0) options.idle_actors_max = 1;
   if (seed % 7 == 0) options.active_aggregates_max = 24;
@@ -57,6 +61,12 @@ void Shop::tick() {
   if (dice.below(12) < bank.unfinished()) bank.finish_something();
   client.run_what_is_due();
   restored ? restored->pass(MovingCluster::tick_ms) : cluster.pass(MovingCluster::tick_ms);
+}
+
+void Shop::switch_connect() {
+  books.mode = books.mode == PayoutMode::off ? PayoutMode::held : PayoutMode::off;
+  set_payouts(options, books.mode);
+  set_payouts(cluster.options(), books.mode);
 }
 
 Person& Shop::person(const UserId& id) {

@@ -67,6 +67,7 @@ struct Shop {
   [[nodiscard]] Market* market() { return restored ? &restored->market() : cluster.market(); }
   void jump(DurationMs ms);
   void tick();
+  void switch_connect();  // for the judge, and for each node that starts from now on
 
   [[nodiscard]] Person& any_person() { return people[dice.below(people.size())]; }
   [[nodiscard]] Person& person(const UserId& id);
@@ -82,7 +83,9 @@ struct Shop {
 
   const Seed seed;
   const bool has_webhooks;
-  bool is_open = true;  // people still start something new
+  bool is_open = true;            // people still start something new
+  bool awaits_restart = false;    // with other settings
+  std::size_t managed_shows = 0;  // each has a story that lasts while the shop is open
   Dice dice;
   Counts counts;
   Bank bank;
@@ -101,7 +104,7 @@ struct Shop {
   std::map<std::pair<UserId, std::string>, std::pair<OrderId, Cents>> documents;  // by number
   std::map<OrderId, std::string> notes;                                           // by first sale
   Client client;
-  const MarketOptions options;
+  MarketOptions options;
   MovingCluster cluster;
   std::optional<RestoredNode> restored;
 };

@@ -53,6 +53,7 @@ const std::vector<std::string> counted_cases{
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
     "mail ticket_reinstated", "resale listed", "resale not listed", "card cost kept",
+    "resale of a gift refused",
     // the door
     "outside_entry_time", "admitted late", "admitted just in time", "holder's answer shown",
     "reseller's answer withheld",
@@ -136,9 +137,8 @@ bool verify_finds(const char* fault, const std::function<void(Order::Placed&)>& 
   return false;
 }
 
-TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
+void play_seeds(Seed last, SettingsChange change, const std::vector<std::string>& cases) {
   Seed first = 1;
-  Seed last = testing::quick_or_long<Seed>(13, 400);
   const char* range = std::getenv("USHER_SHOP_SEEDS");
   if (range != nullptr) {
     const std::string text = range;
@@ -148,7 +148,9 @@ TEST_CASE("every party has its money to the cent, and every ticket is with its h
   if (const char* bug = std::getenv("USHER_SHOP_BUG")) seeded_bug = bug;
   std::map<std::string, int> counts;
   for (Seed seed = first; seed <= last; ++seed) {
-    const Outcome outcome = seed <= kept_seeds ? outcome_of(seed) : run_shop(seed);
+    const Outcome outcome = change == SettingsChange::none && seed <= kept_seeds
+                                ? outcome_of(seed)
+                                : run_shop(seed, change);
     const sim::Finding& found = outcome.finding;
     CHECK_MESSAGE(found.check.empty(),
                   "seed " << seed << ": " << found.check << ": " << found.what);
@@ -158,7 +160,26 @@ TEST_CASE("every party has its money to the cent, and every ticket is with its h
   for (const auto& [what, times] : counts) summary += what + ": " + std::to_string(times) + "; ";
   MESSAGE(summary);
   if (range != nullptr) return;
-  for (const std::string& what : counted_cases) CHECK_MESSAGE(counts.contains(what), what);
+  for (const std::string& what : cases) CHECK_MESSAGE(counts.contains(what), what);
+}
+
+TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
+  play_seeds(testing::quick_or_long<Seed>(13, 400), SettingsChange::none, counted_cases);
+}
+
+TEST_CASE("every party has its money after Connect is switched off or on") {
+  play_seeds(
+      testing::quick_or_long<Seed>(8, 40), SettingsChange::connect,
+      {"offer by payout sold without Connect", "offer by refund sold with Connect",
+       "payout replaced without Connect", "resale by refund after one by payout refused",
+       "payout without Connect", "giver's answer withheld", "former holder's name withheld"});
+}
+
+TEST_CASE("a ticket for test money neither admits nor is resold once the shop is live") {
+  play_seeds(testing::quick_or_long<Seed>(4, 40), SettingsChange::live_key,
+             {"test ticket refused", "test ticket of the box office refused",
+              "free test ticket refused", "offer of a test ticket refused",
+              "payment for a test ticket refused", "real ticket admitted"});
 }
 
 TEST_CASE("a seed replays exactly") {
