@@ -227,38 +227,38 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
     Seed first_seed;  // the search keeps its kind of payouts
   };
   const std::vector<Bug> bugs{{"challenge_is_success", "charges", 1},
-                              {"intent_stays_payable", "orders", 40},
+                              {"intent_stays_payable", "orders", 44},
                               {"only_first_ticket_told", "places", 4},
-                              {"commission_is_a_cent_short", "ledger", 6},
-                              {"disputes_are_ignored", "resales", 25},
+                              {"commission_is_a_cent_short", "ledger", 14},
+                              {"disputes_are_ignored", "resales", 29},
                               {"debt_is_not_retried", "parties", 1},
                               {"resale_covers_nothing", "ledger", 1},
                               {"reseller_loses_ticket", "holders", 1},
                               {"shop_advances_refunds", "advances", 14},
                               {"release_ignores_show", "payouts", 1},
-                              {"blocked_payee_is_paid", "blocks", 9},
+                              {"blocked_payee_is_paid", "blocks", 21},
                               {"any_code_admits", "door", 1},
                               {"first_scan_is_ignored", "door", 1},
                               {"any_time_admits", "entry times", 1},
                               {"dispute_allows_resale", "resales", 1},
                               {"used_resale_is_refunded", "used resales", 13},
-                              {"resale_fee_is_refunded", "ledger", 4},
+                              {"resale_fee_is_refunded", "ledger", 20},
                               {"refund_has_no_credit_note", "invoices", 1},
                               // the two-phase commit of a basket
-                              {"abort_ends_any_attempt", "baskets", 5},
-                              {"refusal_of_a_part_is_ignored", "baskets", 21},
+                              {"abort_ends_any_attempt", "baskets", 17},
+                              {"refusal_of_a_part_is_ignored", "baskets", 41},
                               {"part_gives_up_alone", "baskets", 1},
                               {"source_gives_what_is_gone", "gift cards", 4},
-                              {"cancellation_takes_prepared_part", "sources", 9},
+                              {"cancellation_takes_prepared_part", "sources", 21},
                               {"refused_season_keeps_nights", "seasons", 1},
                               // the way back of a basket's money
                               {"charge_is_refunded_before_cards", "sources", 4},
                               {"totals_are_added_up", "sources", 4},
                               {"part_is_refunded_without_cover", "advances", 1},
                               {"basket_owes_what_was_charged_back", "sources", 1},
-                              {"dispute_blocks_refund_of_basket", "refunds of baskets", 1},
-                              {"disputes_behind_are_ignored", "disputed sources", 1},
-                              {"disputed_basket_is_paid_out", "payouts", 1}};
+                              {"dispute_blocks_refund_of_basket", "refunds of baskets", 5},
+                              {"disputes_behind_are_ignored", "disputed sources", 13},
+                              {"disputed_basket_is_paid_out", "payouts", 13}};
   for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
       seeded_bug = bug.name;
       std::string found;
