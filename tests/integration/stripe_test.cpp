@@ -369,8 +369,9 @@ TEST_CASE("given another currency, then prices have its decimals wherever they s
   CHECK(exported.status == 0);
   CHECK(exported.out.find("\"price\":1000,") != std::string::npos);
   // What is a thousand yen there must not become ten dollars.
-  const auto refused = run_usher({"serve", "--data", (folder / "data").string(), "--listen",
-                                  "127.0.0.1:0", "--set", "payments.currency=usd"});
+  Arguments in_dollars{"serve", "--data", (folder / "data").string(), "--listen", "127.0.0.1:0"};
+  in_dollars.append_range(stripe.arguments({"payments.currency=usd"}));
+  const auto refused = run_usher(in_dollars, with_stripe_key());
   CHECK(refused.status == 1);
   CHECK(refused.err.find("written with currency jpy") != std::string::npos);
   const auto unknown =
