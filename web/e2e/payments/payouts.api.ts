@@ -142,6 +142,28 @@ test('a transfer that Stripe completes after its payee was blocked is posted dur
   await expectBooksAgree(shop);
 });
 
+test('a blocked payee’s transfer that may still be completed covers no refund', async () => {
+  const shop = await openShop({ settings: with_payouts });
+  const { first, seller, showId, buy, release, runPayouts, afterPayouts } = await Parties.gather(shop);
+  const { currentUser } = await seller.caller.ok<{ currentUser: { id: string } }>('GET', '/api/users/currentuser');
+  const { debt } = await buy(first);
+  let complete: (() => unknown) | undefined;
+  shop.stripe.faults.set(transfer, (execute) => {
+    complete = execute;
+    return 'reset';
+  });
+  await release();
+  await shop.operator.call('POST', '/api/admin/payouts');
+  await shop.operator.ok('POST', `/api/admin/accounts/${currentUser.id}/block`, { reason: 'Fraud' });
+  await runPayouts();
+  await shop.operator.ok('POST', `/api/shows/${showId}/cancel`, { reason: 'Fraud' });
+  await expect.poll(debt).toMatchObject({ owed: 100, awaitsCover: true });
+  expect(await afterPayouts()).toEqual([-10000, 0, 0, 10000]);
+  complete?.();
+  await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
+  await expectBooksAgree(shop);
+});
+
 test('with payouts, the reseller is paid the price less the fee, and the seller keeps the first sale', async () => {
   const shop = await openShop({ settings: with_payouts });
   const [first, second] = [await onboardedSeller(shop), await onboardedSeller(shop)];
