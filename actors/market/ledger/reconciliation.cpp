@@ -91,13 +91,13 @@ struct PaymentComparison {
                  (payment.books && payment.has_charge() ? "; it is a recorded debt" : ""));
   }
 
-  // Such a refund took no ticket back, so it leaves no debt, and Usher does not repeat it.
+  // Usher repeats such a refund only if it has left a debt, which has its own list.
   [[nodiscard]] bool is_missed(const Refund& refund) const {
     const auto makes_up = [&](const Refund& other) {
       return other.is_accepted() && other.at >= refund.at;
     };
     return refund.origin == Refund::Origin::dashboard && refund.has_bounced() &&
-           refundable(order, payment) != Money{} && std::ranges::none_of(payment.refunds, makes_up);
+           balances_of(order, payment)[LedgerAccount::owed] == 0 && refundable(order, payment) != Money{} && std::ranges::none_of(payment.refunds, makes_up);
   }
 
   void check_refund(const GatewayRecord& record) const {

@@ -175,6 +175,11 @@ test.each(outcomes)('after a restore, the last mail about a resale whose money w
     expect((await inbox.take(reseller, /^Dispute closed/)).text).toContain('you get no proceeds');
     await expect.poll(sale).toMatchObject({ refunded: 60 });
   }
+  if (outcome.includes('key')) {
+    // The sale stands, so nothing is owed, and the failed refunds are listed until another follows.
+    expect((await shop.reconcile()).output.match(/^refund_returned /gm)).toHaveLength(2);
+    ledger.createRefund({ payment_intent: intent.id, amount: 100 });
+  }
   await expectBooksAgree(shop);
   expect([reseller, holder].flatMap((address) => inbox.subjectsFor(address)).join()).not.toMatch(/stands|are valid/);
 });
