@@ -17,6 +17,10 @@ T = TypeVar("T")
 DEFAULT_SETTINGS = ROOT / "config" / "usher.toml"
 PRODUCTION = Path("config/production.toml")  # in a source tree
 ACCESS_LOG = "log.access=true"  # the default, which the harness turns off unless it is set
+# The load comes from one address and few accounts. These guards stay on, with larger numbers.
+ALLOWANCES = ["orders.repeated_holds_max=1000", *(f"{name}=1000000" for name in (
+    "orders.unpaid_places_max", "shows.per_account_max", "rate.requests_per_second_per_client",
+    "rate.signins_per_minute_per_client", "rate.signups_per_minute_per_client"))]
 
 
 def options(description: str | None, rounds: int = 3) -> argparse.ArgumentParser:
@@ -24,7 +28,7 @@ def options(description: str | None, rounds: int = 3) -> argparse.ArgumentParser
     parser = argparse.ArgumentParser(description=description,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     setup.add_common(parser)
-    parser.set_defaults(config=DEFAULT_SETTINGS, set=[ACCESS_LOG])
+    parser.set_defaults(config=DEFAULT_SETTINGS, set=[ACCESS_LOG, *ALLOWANCES])
     parser.add_argument("--rounds", type=int, default=rounds)
     return parser
 

@@ -126,11 +126,20 @@ class Usher(System):
     def missing(self) -> str | None:
         return None if self.program.exists() else f"{self.program} is not built"
 
+    @property
+    def config(self) -> Path:
+        """An earlier release gets its own course.toml, because it knows no profiles."""
+        if self.context.usher_config != ROOT / "config/course.toml":
+            return self.context.usher_config
+        version = run_once([str(self.program), "--version"]).split()[1]
+        released = ROOT / "tests/compat/releases" / version / "course.toml"
+        return released if released.exists() else self.context.usher_config
+
     def launch(self, folder: Path) -> None:
         command = [*self.context.launcher,
                    str(self.program), "serve", "--data", str(folder / "data"),
                    "--listen", f"127.0.0.1:{self.port}",
-                   "--config", str(self.context.usher_config),
+                   "--config", str(self.config),
                    "--set=log.access=false",  # as with the peers: no line for each request
                    *self.context.usher_options]
         server = self.add(Process(command, folder / "usher.log", self.context.env()))

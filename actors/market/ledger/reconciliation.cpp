@@ -97,7 +97,8 @@ struct PaymentComparison {
       return other.is_accepted() && other.at >= refund.at;
     };
     return refund.origin == Refund::Origin::dashboard && refund.has_bounced() &&
-           balances_of(order, payment)[LedgerAccount::owed] == 0 && refundable(order, payment) != Money{} && std::ranges::none_of(payment.refunds, makes_up);
+           balances_of(order, payment)[LedgerAccount::owed] == 0 &&
+           refundable(order, payment) != Money{} && std::ranges::none_of(payment.refunds, makes_up);
   }
 
   void check_refund(const GatewayRecord& record) const {

@@ -45,9 +45,10 @@ bool stays_resold(const Shop& shop, const Line& line) {
 }
 
 // Empty if it depends on what the restore has lost without a trace at the bank: a void, an
-// admission, or the return of a free ticket.
+// admission, or a return that refunded nothing.
 std::optional<bool> is_held_by(const Shop& shop, const Sale& sale, const Line& line) {
   if (line.kind != Line::Kind::ticket) return false;  // it never has a code
+  if (sale.is_paid && line.price > 0 && line.kept == line.price) return std::nullopt;
   if (!sale.is_paid || has_gone_back(shop, sale, line) || stays_resold(shop, line)) return false;
   if (line.was_resold && line.seat->is_used) return std::nullopt;
   if (line.is_voided || (line.price == 0 && line.has_ended)) return std::nullopt;

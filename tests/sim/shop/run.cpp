@@ -277,12 +277,22 @@ void close_sales(Shop& shop) {
   catch_up(shop);
 }
 
-std::string first_difference(const ReconciliationStatus& status) {
+// Nobody repeats a dashboard refund that the bank has returned, so it stays listed.
+bool is_returned_refund(const Shop& shop, const PaymentDifference& difference) {
+  const auto is_that = [&](const RefundReport& refund) {
+    return refund.reference == difference.gateway_id && refund.is_failed_dashboard_refund();
+  };
+  return difference.kind == std::string_view{"refund_returned"} &&
+         std::ranges::any_of(shop.bank.ledger.at(difference.payment).refunds, is_that);
+}
+
+std::string first_difference(const Shop& shop, const ReconciliationStatus& status) {
   if (status.state != ReconciliationStatus::State::done) return status.error;
   if (status.restore_pending) return "refunds and payouts still wait";
-  if (status.differences.empty()) return {};
-  const PaymentDifference& first = status.differences.front();
-  return std::string{first.kind} + " of " + first.gateway_id + ": " + first.detail;
+  for (const PaymentDifference& each : status.differences)
+    if (!is_returned_refund(shop, each))
+      return std::string{each.kind} + " of " + each.gateway_id + ": " + each.detail;
+  return {};
 }
 
 // The first reconciliation meets the gateway's faults, so it may have to be repeated.
@@ -298,7 +308,7 @@ void recover(Shop& shop) {
   if (first.restore_pending || first.state != ReconciliationStatus::State::done) {
     const ReconciliationStatus second = reconcile_restored_shop(shop);
     shop.expect(second.state == ReconciliationStatus::State::done && !second.restore_pending,
-                "restore", first_difference(second));
+                "restore", first_difference(shop, second));
   }
   if (!cancels_first) await(shop, repeat_cancellations(shop));
   await(shop, lift_restored_blocks(shop));
@@ -334,7 +344,7 @@ void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until
   expect_mail_for_lost_sales(shop, unreturned);
   expect_mail_for_later_appeals(shop, until);
   if (has_ended(shop)) return;
-  Finding left{"restore", first_difference(reconcile_restored_shop(shop))};
+  Finding left{"restore", first_difference(shop, reconcile_restored_shop(shop))};
   if (!left.what.empty()) await(shop, explain(shop, left));
   shop.expect(left.what.empty(), left.check, "a later reconciliation finds: " + left.what);
   pass(shop, retry_round_ms);
