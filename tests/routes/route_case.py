@@ -98,6 +98,14 @@ class RouteCase(ShopCase):
         return other
 
     @cached_property
+    def with_few_shows(self):
+        """A new show counts its seller's others. Here they are within the default limit."""
+        other = self.another_shop()
+        other.is_full_size = self.is_full_size
+        other.start_without_mail()
+        return other
+
+    @cached_property
     def with_stripe(self):
         other = self.another_shop()
         other.program.environment["STRIPE_WEBHOOK_SECRET"] = WEBHOOK_SECRET

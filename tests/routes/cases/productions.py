@@ -110,6 +110,7 @@ def get_production_plan(shop):
 
 
 def copy_show(shop):
+    shop = shop.with_few_shows
     source = shop.show(shop.most(10_000), **SEATED)
     return Call(shop, shop.seller.session, 201, (source,), body={"startsAt": "2048-01-01T19:30"},
                 other={"title": "Another"}, wanted={"seats": shop.most(10_000), "status": "draft"})
