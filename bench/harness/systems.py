@@ -118,6 +118,10 @@ def split_by_presence(wanted: list[System]) -> tuple[list[System], list[str]]:
 class Usher(System):
     name = "usher"
 
+    def __init__(self, context: Context):
+        super().__init__(context)
+        self.config = self.own_config()  # not in launch(), which is timed
+
     @property
     def program(self) -> Path:
         build = self.context.build
@@ -126,10 +130,9 @@ class Usher(System):
     def missing(self) -> str | None:
         return None if self.program.exists() else f"{self.program} is not built"
 
-    @property
-    def config(self) -> Path:
+    def own_config(self) -> Path:
         """An earlier release gets its own course.toml, because it knows no profiles."""
-        if self.context.usher_config != ROOT / "config/course.toml":
+        if self.missing() or self.context.usher_config != ROOT / "config/course.toml":
             return self.context.usher_config
         version = run_once([str(self.program), "--version"]).split()[1]
         released = ROOT / "tests/compat/releases" / version / "course.toml"
