@@ -11,14 +11,13 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from . import scenario
 from .processes import run_once
 
 CONNECTIONS = 8
-# One account at one address makes all calls. The guards stay on, with larger numbers.
-ALLOWANCES = [f"{name}=1000000" for name in (
-    "orders.live_per_buyer_max", "orders.unpaid_places_max", "orders.guest_places_max",
-    "shows.per_account_max", "rate.requests_per_second_per_client",
-    "rate.signups_per_minute_per_client")]
+# One account makes all calls.
+ALLOWANCES = [*scenario.ALLOWANCES, "orders.live_per_buyer_max=1000000",
+              "orders.guest_places_max=1000000"]
 Call = tuple[str, str, Any]
 
 

@@ -37,7 +37,7 @@ def add_common(parser: argparse.ArgumentParser) -> None:
 def context_of(arguments: argparse.Namespace) -> Iterator[Context]:
     scratch = Path(tempfile.mkdtemp(prefix="usher-bench-", dir=arguments.scratch))
     scratch.chmod(0o711)  # PostgreSQL runs as a user of its own
-    os.environ.setdefault("USHER_OPERATOR_TOKEN", secrets.token_hex(16))  # for /metrics
+    os.environ.setdefault("USHER_OPERATOR_TOKEN", secrets.token_hex(16))  # nodes inherit it
     # A bench that is told to end takes what it started with it.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended by SIGTERM"))
     try:

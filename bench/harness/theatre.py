@@ -99,7 +99,6 @@ def open_theatre(arguments: argparse.Namespace, *settings: str, size: int = 1, m
 
     Unless their ports are given, mail goes to bench/visitors and webhooks go to the nodes.
     """
-    os.environ["USHER_OPERATOR_TOKEN"] = secrets.token_hex(16)
     smtp_port = smtp_port or kept_port()
     with setup.context_of(arguments) as context, contextlib.ExitStack() as running:
         context.launcher = list(launcher)
