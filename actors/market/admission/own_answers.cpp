@@ -20,24 +20,25 @@ bool needs_tickets(const Order::State& order, Reader reader) {
   return order.show && order.status == Order::Status::complete && (order.answers || has_name);
 }
 
-// The door's list has just been read, so this node's copy is current, and reading it wakes no
-// actor.
-Task<bool> was_transferred(Invocation call, Line line, Reader reader) {
+// The ticket knows of a resale before the reseller's order does. The door's list has just been
+// read, so this node's copy is current, and reading it wakes no actor.
+Task<bool> was_passed_on(Invocation call, Line line, Reader reader) {
   TicketService& tickets = call.market.tickets;
   auto reading = reader == Reader::door ? tickets.get_stale(line.second, call.deadline())
                                         : tickets.get(line.second, call.deadline());
   const auto ticket = co_await std::move(reading);
   const Ticket::Hold* sale = ticket.state->sale();
-  co_return sale != nullptr && sale->order == line.first && sale->transferred;
+  if (sale != nullptr && sale->order == line.first) co_return sale->transferred;
+  co_return std::ranges::contains(ticket.state->resales, line.first, &Ticket::Resold::from);
 }
 
-Task<std::set<Line>> transferred_among(Invocation call, std::vector<Line> lines, Reader reader) {
+Task<std::set<Line>> passed_on_among(Invocation call, std::vector<Line> lines, Reader reader) {
   constexpr std::size_t reads_at_once = 16;
   std::set<Line> found;
   for (std::size_t first = 0; first < lines.size(); first += reads_at_once) {
     std::vector<Task<bool>> reads;
     for (std::size_t i = first; i < std::min(first + reads_at_once, lines.size()); ++i)
-      reads.push_back(was_transferred(call, lines[i], reader));
+      reads.push_back(was_passed_on(call, lines[i], reader));
     const auto answers = co_await values_of(std::move(reads));
     for (std::size_t i = 0; i < answers.size(); ++i)
       if (answers[i]) found.insert(lines[first + i]);
@@ -45,12 +46,11 @@ Task<std::set<Line>> transferred_among(Invocation call, std::vector<Line> lines,
   co_return found;
 }
 
-void drop_former(OrderRow& row, const std::set<Line>& transferred, Reader reader) {
+void drop_former(OrderRow& row, const std::set<Line>& passed_on, Reader reader) {
   Order::State& order = row.state;
   const OrderedShow& show = order.show.value();
   const auto is_gone = [&](const OrderedSeat& seat) {
-    return transferred.contains({row.id, seat.ticket}) ||
-           order.find_resale(seat.ticket) != nullptr ||
+    return passed_on.contains({row.id, seat.ticket}) || order.find_resale(seat.ticket) != nullptr ||
            (reader == Reader::door && order.find_return(seat.ticket) != nullptr);
   };
   const bool are_all_gone = std::ranges::all_of(show.tickets(), is_gone);
@@ -76,9 +76,9 @@ Task<std::vector<OrderRow>> for_reader(Invocation call, std::vector<OrderRow> or
     if (needs_tickets(row.state, reader))
       for (const OrderedSeat& seat : row.state.show.value().tickets())
         lines.emplace_back(row.id, seat.ticket);
-  const auto transferred = co_await transferred_among(call, std::move(lines), reader);
+  const auto passed_on = co_await passed_on_among(call, std::move(lines), reader);
   for (OrderRow& row : orders)
-    if (needs_tickets(row.state, reader)) drop_former(row, transferred, reader);
+    if (needs_tickets(row.state, reader)) drop_former(row, passed_on, reader);
   co_return orders;
 }
 
